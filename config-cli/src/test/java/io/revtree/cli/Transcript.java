@@ -3,6 +3,7 @@ package io.revtree.cli;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonStreamParser;
 import java.util.List;
@@ -23,6 +24,10 @@ final class Transcript {
             "diff main~2 main --json-patch",
             "watch /** --from main~2 -n 2",
             "watch /limits --state -n 2",
+            "get /racks/r9 --format json",
+            "find /vlans/* purpose=voice",
+            "find /racks/*/ports/* label=uplink --at v1.0",
+            "find /vlans/* no_such_field=1",
             "get /racks/none",
             "get / --at none",
             "get",
@@ -36,7 +41,13 @@ final class Transcript {
     static JsonObject run(CommandLineRun revtree, String command) {
         CommandLineRun.Result result = revtree.run(command.split(" "));
         JsonArray printed = new JsonArray();
-        if (!result.out().isEmpty()) {
+        if (command.startsWith("find ")) {
+            for (String line : result.out().lines().toList()) {
+                String[] pathAndNode = line.split("\t", 2);
+                printed.add(pathAndNode[0]);
+                printed.add(JsonParser.parseString(pathAndNode[1]));
+            }
+        } else if (!result.out().isEmpty()) {
             new JsonStreamParser(result.out()).forEachRemaining(printed::add);
         }
         JsonObject run = new JsonObject();

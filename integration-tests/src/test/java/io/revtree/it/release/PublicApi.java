@@ -1,10 +1,14 @@
 package io.revtree.it.release;
 
 import io.revtree.ConfigRoot;
+import io.revtree.metrics.RevtreeMetrics;
+import io.revtree.server.RevtreeServer;
+import io.revtree.spring.ConfigChanged;
 import io.revtree.store.KvStore;
 import io.revtree.store.cassandra.CassandraStoreProvider;
 import io.revtree.store.consul.ConsulStoreProvider;
 import io.revtree.store.etcd.EtcdStoreProvider;
+import io.revtree.store.http.HttpStoreProvider;
 import io.revtree.store.redis.RedisStoreProvider;
 import io.revtree.store.rocksdb.RocksDbStoreProvider;
 import io.revtree.store.tck.KvStoreContract;
@@ -21,6 +25,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * The API of all modules as a jar of signatures: the public and protected members of the classes in exported packages.
@@ -36,8 +41,15 @@ final class PublicApi {
             CassandraStoreProvider.class,
             ConsulStoreProvider.class,
             EtcdStoreProvider.class,
+            HttpStoreProvider.class,
             RedisStoreProvider.class,
-            RocksDbStoreProvider.class);
+            RocksDbStoreProvider.class,
+            RevtreeServer.class,
+            RevtreeMetrics.class,
+            ConfigChanged.class);
+
+    /** The code that protoc generates for the server. {@link GrpcServices} holds what it is generated from. */
+    private static final String GENERATED = "io/revtree/(v1|server/wire)/.*";
 
     private static final String SUFFIX = ".class";
     private static final String MODULE = "module-info.class";
@@ -63,12 +75,13 @@ final class PublicApi {
         return signatures;
     }
 
-    /** Returns whether a class file is in an exported package. Without a module, every package is exported. */
+    /** Returns whether a class file is in a package that is exported to all. Without a module, every package is. */
     private static Predicate<String> exported(byte @Nullable [] module) {
         if (module == null) {
-            return file -> true;
+            return file -> !file.matches(GENERATED);
         }
         List<String> packages = ModuleDescriptor.read(ByteBuffer.wrap(module)).exports().stream()
+                .filter(export -> !export.isQualified())
                 .map(export -> export.source().replace('.', '/'))
                 .toList();
         return file -> packages.contains(file.substring(0, Math.max(0, file.lastIndexOf('/'))));
@@ -86,7 +99,7 @@ final class PublicApi {
         }
         ClassReader reader = new ClassReader(content);
         ClassWriter writer = new ClassWriter(0);
-        reader.accept(new Signatures(writer), ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        reader.accept(new Signatures(writer, classes), ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         signatures.put(file, writer.toByteArray());
         add(reader.getSuperName() + SUFFIX, classes, signatures);
         for (String implemented : reader.getInterfaces()) {
@@ -96,8 +109,17 @@ final class PublicApi {
 
     private static final class Signatures extends ClassVisitor {
 
-        Signatures(ClassWriter writer) {
+        private final Map<String, byte[]> module;
+
+        Signatures(ClassWriter writer, Map<String, byte[]> module) {
             super(Opcodes.ASM9, writer);
+            this.module = module;
+        }
+
+        /** Returns whether a method returns a hidden class: it is public only to implement a hidden interface. */
+        private boolean returnsHidden(String descriptor) {
+            byte[] result = module.get(Type.getReturnType(descriptor).getInternalName() + SUFFIX);
+            return result != null && !isVisible(new ClassReader(result).getAccess());
         }
 
         @Override
@@ -113,7 +135,7 @@ final class PublicApi {
                 String descriptor,
                 @Nullable String signature,
                 String @Nullable [] exceptions) {
-            if (!isVisible(access)) {
+            if (!isVisible(access) || returnsHidden(descriptor)) {
                 return null;
             }
             MethodVisitor method = super.visitMethod(access, name, descriptor, signature, exceptions);

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Writes the files of a release from the classes of this build. It runs only on request, as {@code releases/README.md}
@@ -30,7 +31,7 @@ class ReleaseRecorder {
     private final Release release = Release.of(System.getProperty("revtree.it.release", "next"));
 
     @Test
-    void recordTheRelease() throws IOException {
+    void recordTheRelease(@TempDir Path folder) throws IOException, InterruptedException {
         release.write("api.jar", PublicApi.ofThisBuild());
         release.writeLines("urls.txt", StoreUrls.ofThisBuild());
         release.write("programs.jar", programs());
@@ -45,6 +46,7 @@ class ReleaseRecorder {
             }
         }
         TreeBackup.all().forEach(engine -> release.write(engine.file(), engine.save()));
+        ServerRecorder.record(release, folder);
     }
 
     /** Leaves a pending tag and a pending branch that expired long ago, as a process does that dies. */

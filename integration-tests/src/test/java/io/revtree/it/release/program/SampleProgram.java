@@ -13,17 +13,24 @@ import com.google.protobuf.util.Timestamps;
 import io.revtree.ChangeKind;
 import io.revtree.Collected;
 import io.revtree.Commit;
+import io.revtree.CommitOptions;
 import io.revtree.Committed;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
 import io.revtree.ConfigEvent;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigPath;
+import io.revtree.ConfigPreview;
 import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ConfigView;
 import io.revtree.Conflict;
+import io.revtree.ConflictChoices;
+import io.revtree.DeletedBranch;
+import io.revtree.FaultKind;
+import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
@@ -32,6 +39,7 @@ import io.revtree.Registration;
 import io.revtree.RejectedChangeException;
 import io.revtree.Resync;
 import io.revtree.Retention;
+import io.revtree.RevisionId;
 import io.revtree.Schema;
 import io.revtree.Skipped;
 import io.revtree.Verification;
@@ -45,6 +53,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +78,7 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
     public List<String> apply(KvStore store) {
         createByAnOlderSchema(store);
         try (ConfigRoot root = open(store, clock)) {
+            upgrade(root);
             fill(root);
             edit(root);
             read(root);
@@ -79,6 +89,10 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
         try (ConfigRoot root = open(store, clock)) {
             merge(root);
             takeBack(root);
+            require(root);
+            decide(root);
+            lookBack(root);
+            observe(store);
             clean(root, store);
             tellTheHistory(root);
         }
@@ -125,6 +139,13 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
             tell("created", root.head().commit().message());
             tell("fields", root.get("/").getAllFields().values());
         }
+    }
+
+    private void upgrade(ConfigRoot root) {
+        clock.next();
+        tell("upgraded", root.upgradeSchema("add the contact").message());
+        tell("fields before", root.at("main~1").schema().root().getFields().size());
+        tell("fields after", root.head().schema().root().getFields().size());
     }
 
     private void fill(ConfigRoot root) {
@@ -353,6 +374,92 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
         root.cherryPick("field test/é");
         root.diff("v1.0", "main").changes().forEach(change -> tell("since v1.0", describe(change)));
         tell("patched", !root.diff("main~1", "main").toJsonPatch().isEmpty());
+    }
+
+    private static Vlan purpose(int number, String purpose) {
+        return Vlan.newBuilder().setNumber(number).setPurpose(purpose).build();
+    }
+
+    /** Edits in the name of a user, and only if the content is still the one that was read. */
+    private void require(ConfigRoot root) {
+        clock.next();
+        String path = ConfigPath.format("/vlans/{}", 21);
+        RevisionId read = root.head().revision(path, 0);
+        Vlan edited = root.with(CommitOptions.standard().author("dora").message("rename a VLAN"))
+                .edit(path, Vlan.class, vlan -> purpose(vlan.getNumber(), "voice"));
+        tell("edited", edited.getPurpose() + " by " + root.head().commit().author());
+        try (ConfigTransaction stale = root.begin()) {
+            stale.require(path, 0, read).remove(path);
+            stale.commit();
+        } catch (MergeConflictException e) {
+            tell("stale", FaultKind.of(e));
+        }
+        clock.next();
+        try (ConfigTransaction earlier = root.begin("main~1")) {
+            earlier.message("from an earlier state").update("/vlans/28", purpose(28, "video"));
+            earlier.commit();
+        }
+        tell("both", text(root.get(path)) + " " + text(root.get("/vlans/28")));
+    }
+
+    /** Previews conflicts, and decides them. */
+    private void decide(ConfigRoot root) {
+        clock.next();
+        ConfigBranch plan = root.branch("plan", "main");
+        for (int number : List.of(35, 42)) {
+            plan.update("/vlans/" + number, purpose(number, "planned"));
+            root.update("/vlans/" + number, purpose(number, "live"));
+        }
+        tell("would merge", conflicts(root.previewMerge("plan")));
+        tell("would pick", conflicts(root.previewCherryPick("plan")));
+        clock.next();
+        root.merge(
+                "plan",
+                ConflictChoices.parse(List.of("ours", "theirs:/vlans/42")).in(root.head()));
+        tell("decided", text(root.get("/vlans/35")) + " " + text(root.get("/vlans/42")));
+        tell("would revert", conflicts(root.previewRevert("main~1")));
+        clock.next();
+        root.revert("main~1", conflict -> MergeChoice.THEIRS);
+        tell("reverted", text(root.get("/vlans/42")));
+        root.deleteBranch("plan");
+        tell("deleted", root.deletedBranches().stream().map(DeletedBranch::name).toList());
+    }
+
+    private static List<String> conflicts(ConfigPreview preview) {
+        return preview.conflicts().stream().map(Conflict::path).toList();
+    }
+
+    private void lookBack(ConfigRoot root) {
+        try (Stream<ConfigEvent> events = root.history("/vlans/21")) {
+            events.flatMap(event -> ((Committed) event).changes().stream())
+                    .forEach(change -> tell("history", describe(change) + " " + text(change.after(Vlan.class))));
+        }
+        ConfigDiff diff = root.diff("main~4", "main");
+        tell(
+                "differences",
+                diff.count() + ", the first " + describe(diff.changes(1).get(0)));
+        diff.forEach(change -> tell("difference", change.path()));
+        tell("beginning", root.keys("/racks", PageRequest.first(2).beginningWith("r")));
+        tell("canonical", root.head().canonicalPath("/racks/%721"));
+    }
+
+    private void observe(KvStore store) {
+        clock.next();
+        ConfigObserver observer = new ConfigObserver() {
+            @Override
+            public void committed(String branch, Commit commit, Duration time, int tries, boolean merged) {
+                tell("observed", branch + " " + commit.author() + " " + tries + " " + merged);
+            }
+        };
+        try (ConfigRoot root = ConfigRoot.builder(store)
+                .author("eve")
+                .branch("ahead")
+                .clock(clock)
+                .observer(observer)
+                .load(Site.getDefaultInstance())) {
+            root.update("/vlans/49", purpose(49, "observed"));
+            tell("behind", root.statistics().commitsBehind());
+        }
     }
 
     /**

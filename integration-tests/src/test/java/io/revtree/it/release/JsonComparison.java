@@ -1,0 +1,52 @@
+package io.revtree.it.release;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds changes of an answer that break clients written for an older one: members may be added, and nothing else. */
+final class JsonComparison {
+
+    /** Stands in a record for a value that must be there, and can be anything. */
+    private static final JsonPrimitive ANY = new JsonPrimitive("<any>");
+
+    private JsonComparison() {}
+
+    /** Replaces the values of members by {@link #ANY}, at every depth. */
+    static void free(JsonElement json, Set<String> members) {
+        if (json instanceof JsonArray array) {
+            array.forEach(element -> free(element, members));
+        } else if (json instanceof JsonObject object) {
+            object.asMap().replaceAll((name, value) -> members.contains(name) ? ANY : value);
+            object.asMap().values().forEach(value -> free(value, members));
+        }
+    }
+
+    /** Returns a line for each break, which names its place. */
+    static List<String> breaks(JsonElement older, JsonElement newer) {
+        List<String> breaks = new ArrayList<>();
+        compare("$", older, newer, breaks);
+        return breaks;
+    }
+
+    private static void compare(String place, JsonElement older, @Nullable JsonElement newer, List<String> breaks) {
+        if (newer == null) {
+            breaks.add(place + " is missing");
+        } else if (older instanceof JsonObject before && newer instanceof JsonObject after) {
+            before.asMap().forEach((name, value) -> compare(place + "." + name, value, after.get(name), breaks));
+        } else if (older instanceof JsonArray before
+                && newer instanceof JsonArray after
+                && before.size() == after.size()) {
+            for (int i = 0; i < before.size(); i++) {
+                compare(place + "[" + i + "]", before.get(i), after.get(i), breaks);
+            }
+        } else if (!older.equals(ANY) && !older.toString().equals(newer.toString())) {
+            breaks.add(place + " was " + older + " and is " + newer);
+        }
+    }
+}

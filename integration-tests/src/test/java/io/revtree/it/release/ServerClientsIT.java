@@ -1,0 +1,56 @@
+package io.revtree.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.revtree.it.stand.Eventually;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plays the clients of each release that has a server to the server of this build. */
+@DisplayName("Clients of release")
+class ServerClientsIT {
+
+    /** Release 0.1 has no server. */
+    static Stream<Release> releases() {
+        return Release.all().stream().skip(1);
+    }
+
+    static Stream<Arguments> conversations() {
+        return releases().flatMap(release -> Stream.of(Arguments.of(release, "http"), Arguments.of(release, "grpc")));
+    }
+
+    @ParameterizedTest(name = "{0}, {1}: the tokens are valid, and answers and metrics have lost nothing")
+    @MethodSource("conversations")
+    void aConversationHasItsRecordedAnswersAndMetrics(Release release, String protocol, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        try (ServedRelease server = new ServedRelease(release, folder);
+                Client client = server.client(protocol)) {
+            for (String line : release.readLines(protocol + ".txt")) {
+                JsonObject recorded = JsonParser.parseString(line).getAsJsonObject();
+                String request = recorded.get("request").getAsString();
+                assertThat(JsonComparison.breaks(recorded, server.exchange(client, request)))
+                        .as(request)
+                        .isEmpty();
+            }
+            Eventually.holds("the last request is counted", () -> {
+                assertThat(server.metrics()).containsAll(release.readLines(protocol + "-metrics.txt"));
+                return true;
+            });
+        }
+    }
+
+    @ParameterizedTest(name = "{0}: every method, message and field of gRPC is declared as it was")
+    @MethodSource("releases")
+    void everyDeclarationOfTheServicesIsStillThere(Release release) {
+        assertThat(GrpcServices.declarations(GrpcServices.ofThisBuild()))
+                .containsAll(GrpcServices.declarations(release.read("services.binpb")));
+    }
+}
