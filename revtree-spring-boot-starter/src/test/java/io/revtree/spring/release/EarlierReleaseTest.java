@@ -1,0 +1,72 @@
+package io.revtree.spring.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.revtree.spring.RevtreeProperties;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that applications for earlier releases still work. */
+class EarlierReleaseTest {
+
+    static final Path RELEASES = Path.of(System.getProperty("basedir", "."), "..", "releases");
+
+    /** Release 0.1 has no starter. */
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> folders = Files.list(RELEASES)) {
+            return folders.filter(Files::isDirectory).sorted().skip(1).toList();
+        }
+    }
+
+    /** Returns a line for each property of this build, with its type and its default. */
+    static List<String> properties() throws IOException {
+        try (InputStream in =
+                RevtreeProperties.class.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
+            String metadata = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+            return JsonParser.parseString(metadata).getAsJsonObject().getAsJsonArray("properties").asList().stream()
+                    .map(JsonElement::getAsJsonObject)
+                    .map(property -> property.get("name").getAsString() + ": "
+                            + property.get("type").getAsString() + " = " + property.get("defaultValue"))
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void everyPropertyHasItsTypeAndDefault(Path release) throws IOException {
+        assertThat(properties()).containsAll(Files.readAllLines(release.resolve("properties.txt")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void aCompiledApplicationGivesTheSameAnswers(Path release) throws Exception {
+        JsonObject recorded = JsonParser.parseString(Files.readString(release.resolve("application.json")))
+                .getAsJsonObject();
+        try (ApplicationRun run =
+                new ApplicationRun(release.resolve("application.jar"), texts(recorded.get("arguments")))) {
+            for (JsonElement exchange : recorded.getAsJsonArray("exchanges")) {
+                String request = exchange.getAsJsonObject().get("request").getAsString();
+                assertThat(run.send(request))
+                        .as(request)
+                        .containsAll(texts(exchange.getAsJsonObject().get("answer")));
+            }
+        }
+    }
+
+    private static List<String> texts(JsonElement array) {
+        return array.getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsString)
+                .toList();
+    }
+}

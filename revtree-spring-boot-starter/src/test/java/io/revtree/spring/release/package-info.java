@@ -1,0 +1,5 @@
+/** Holds the starter to its earlier releases, whose files {@code releases/README.md} describes. */
+@NullMarked
+package io.revtree.spring.release;
+
+import org.jspecify.annotations.NullMarked;
