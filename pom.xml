@@ -53,7 +53,7 @@
 
   <properties>
     <!-- A release sets both on the command line: CONTRIBUTING.md. -->
-    <revision>0.2.0-SNAPSHOT</revision>
+    <revision>0.3.0-SNAPSHOT</revision>
     <revtree.home/>
 
     <maven.compiler.release>17</maven.compiler.release>

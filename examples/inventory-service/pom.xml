@@ -16,7 +16,7 @@
   <version>1.0</version>
 
   <properties>
-    <revtree.version>0.2.0-SNAPSHOT</revtree.version>
+    <revtree.version>0.3.0-SNAPSHOT</revtree.version>
   </properties>
 
   <dependencies>
