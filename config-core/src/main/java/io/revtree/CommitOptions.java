@@ -54,6 +54,11 @@ public final class CommitOptions {
         return author == null ? other : author;
     }
 
+    @Nullable
+    String message() {
+        return message;
+    }
+
     String messageOr(String other) {
         return message == null ? other : message;
     }

@@ -53,7 +53,11 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     private boolean lacksContent;
 
     private String author;
-    private String message = "";
+
+    /** The message that the user gave; null for the summary of the edits. */
+    private @Nullable String message;
+
+    private final EditSummary summary = new EditSummary();
 
     /**
      * The commit that a transaction began on, and its tree.
@@ -97,7 +101,7 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     ConfigTransaction(Repository repository, Branch branch, Base base, ConfigPath place, CommitOptions options) {
         this(repository, branch, base, place, new Worktree(branch.hooks(), TransactionId.random(), base.tree()), false);
         this.author = options.authorOr(author);
-        this.message = options.messageOr(message);
+        this.message = options.message();
     }
 
     private ConfigTransaction(
@@ -137,7 +141,8 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     }
 
     /**
-     * Sets the message of the commit. The default is empty.
+     * Sets the message of the commit. The default names the first three edits by their paths and counts the others, as
+     * in {@code update /devices/olt-01, remove /devices/olt-02}.
      *
      * @param text the message, at most 64 KiB of UTF-8
      * @return this transaction
@@ -324,7 +329,7 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
         // A few edits are sealed later, on the head that they are committed to: if it has moved, sealing them here is
         // wasted.
         Tree made = edited.isLight() && branch.hooks().isIdle() ? edited : edited.seal();
-        CommitInfo cause = new CommitInfo(worktree.id(), author, message);
+        CommitInfo cause = new CommitInfo(worktree.id(), author, message == null ? summary.message() : message);
         CommitAttempt attempt = new CommitAttempt() {
             @Override
             public BranchUpdate onto(BranchHead head) {
@@ -468,13 +473,14 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     }
 
     @Override
-    void make(EditDescription unused, UnaryOperator<Tree> edit) {
+    void make(EditDescription description, UnaryOperator<Tree> edit) {
         Base began = base();
         repository.reading(began.commit(), () -> {
             if (branch.hooks().currentWorktree() == worktree) {
                 worktree.editByHook(edit);
             } else {
                 worktree.edit(edit);
+                summary.add(description);
             }
             return began;
         });

@@ -2,7 +2,7 @@ package io.revtree;
 
 /**
  * Verb and path of an edit, such as {@code update /devices/olt-01}.
- * It becomes the message of the commit that the edit makes outside a transaction.
+ * The default message of a commit is made of it.
  *
  * @param verb the operation, such as {@code update}
  * @param path the edited path

@@ -90,6 +90,38 @@ class CommitOptionsTest {
     }
 
     @Test
+    void aTransactionSaysWhatItsEditsDid() {
+        root.transactVoid(tx -> {
+            Sample.set(tx, "1", "2.0");
+            Sample.set(tx.strict(), "1", "2.0");
+            assertThatThrownBy(() -> tx.remove("/adapters/absent")).isInstanceOf(NodeNotFoundException.class);
+        });
+        newest("root", "update /adapters/1");
+        try (ConfigProxy proxy = root.proxy("/adapters/2");
+                ConfigTransaction tx = proxy.begin()) {
+            tx.update("/", Sample.adapter("2", "2.0"));
+            tx.commit();
+        }
+        newest("root", "update /adapters/2");
+        root.transactVoid(tx -> {
+            tx.restore("/adapters/1", "main~2");
+            tx.remove("/adapters/0");
+            for (int i = 0; i < 1_000; i++) {
+                tx.put("/adapters/n" + i, Sample.adapter("n" + i));
+            }
+        });
+        newest("root", "restore /adapters/1, remove /adapters/0, put /adapters/n0 and 999 more edits");
+    }
+
+    @Test
+    void aTransactionCanHaveAnEmptyMessage() {
+        root.transactVoid(tx -> Sample.set(tx.message(""), "1", "2.0"));
+        newest("root", "");
+        root.with(CommitOptions.standard().message("")).transactVoid(tx -> Sample.set(tx, "1", "3.0"));
+        newest("root", "");
+    }
+
+    @Test
     void theBranchItselfStaysAsItWas() {
         Sample.set(anna, "1", "2.0");
         assertThat(Sample.version(root, "1")).isEqualTo("2.0");

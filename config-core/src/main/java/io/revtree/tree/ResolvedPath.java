@@ -261,6 +261,11 @@ final class ResolvedPath {
 
     /** Creates the exception for a missing node: the one that step {@code step} leads to. */
     NodeNotFoundException absent(int step) {
+        return absent(step, "");
+    }
+
+    /** Creates the exception for a missing node, with a remedy at the end if that node is above the path. */
+    NodeNotFoundException absent(int step, String remedy) {
         int segments = 0;
         for (int i = 0; i <= step; i++) {
             segments += keys[i] == null ? 1 : 2;
@@ -268,6 +273,6 @@ final class ResolvedPath {
         String missing = "/" + String.join("/", path.segments().subList(0, segments));
         return new NodeNotFoundException(
                 path.toString(),
-                missing.equals(path.toString()) ? "there is no such node" : "there is no node " + missing);
+                missing.equals(path.toString()) ? "there is no such node" : "there is no node " + missing + remedy);
     }
 }

@@ -34,6 +34,9 @@ final class TreeEdit {
     /** True if the node at the end of the path is an unset single child, which does not exist yet. */
     private boolean unset;
 
+    /** What to do if a node above the edited place is missing; empty if the edit needs the place itself to exist. */
+    private String remedy = "";
+
     TreeEdit(TreeContext context, ConfigPath path, boolean strict, @Nullable EditOwner editOwner) {
         this.context = context;
         this.editOwner = editOwner;
@@ -73,17 +76,22 @@ final class TreeEdit {
         }
         KeyShape shape = route.field(last).key();
         Key now = shape.keyOf(own, route.path().toString());
-        if (!now.equals(key)) {
-            throw new KeyChangeException(
-                    route.path().toString(),
-                    "the message has the key '" + shape.format(now) + "', not that of the path; set "
-                            + String.join(" and ", shape.fieldNames())
-                            + " to what the path says, or remove the child and add it under its new key");
+        if (now.equals(key)) {
+            return;
         }
+        String fields = String.join(" and ", shape.fieldNames());
+        throw new KeyChangeException(
+                route.path().toString(),
+                now.equals(shape.keyOf(new byte[0], route.path().toString()))
+                        ? "the message lacks its key; set " + fields + " to '" + shape.format(key)
+                                + "', as the path says"
+                        : "the message has the key '" + shape.format(now) + "', not that of the path; set " + fields
+                                + " to what the path says, or remove the child and add it under its new key");
     }
 
     Node add(Node root, Message message) {
         ChildField field = route.toContainer();
+        remedy = "; add that node first";
         return change(root, route.length(), owner -> {
             Container container = owner.containerOrEmpty(field);
             Node child = splitter.node(field.type(), message, null, route.path());
@@ -111,6 +119,7 @@ final class TreeEdit {
 
     Node put(Node root, Message message) {
         route.toNode();
+        remedy = "; put that node first, or put it with this one inside";
         int last = route.length() - 1;
         Key key = last < 0 ? null : route.key(last);
         if (key == null) {
@@ -184,6 +193,7 @@ final class TreeEdit {
 
     /** Restores a node with everything below it, or a whole container, to its state in {@code other}. */
     Node restore(Node root, Node other) {
+        remedy = "; restore that node instead";
         ChildField container = route.container();
         if (container != null) {
             Node owner = route.find(other);
@@ -230,7 +240,7 @@ final class TreeEdit {
         Container container = node.container(field);
         Node child = container == null ? null : container.get(key);
         if (container == null || child == null) {
-            throw route.absent(step);
+            throw route.absent(step, remedy);
         }
         unset = false;
         Node now = change(child, step + 1, steps, change);

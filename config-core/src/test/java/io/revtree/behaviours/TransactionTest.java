@@ -304,7 +304,7 @@ class TransactionTest extends TreeTestBase {
                     .message("second")
                     .commit();
             assertThat(first.author()).isEqualTo("root");
-            assertThat(first.message()).isEmpty();
+            assertThat(first.message()).isEqualTo("remove /adapters/0");
             assertThat(first.transactionId()).isEqualTo(plain.id());
             assertThat(second.author()).isEqualTo("other");
             assertThat(second.message()).isEqualTo("second");
