@@ -3,14 +3,8 @@ package io.revtree.server;
 import io.revtree.FaultKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -21,30 +15,34 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
  * File with the tokens of callers: a line for each, with the role, the SHA-256 hash of the token and the name. It is read
- * again when it changes. Only its owner may read it. Thread-safe.
+ * again when it changes. Only its owner may read it. Several processes can change it at once. Thread-safe.
  */
 public final class TokenFile implements Login {
 
     private static final String PREFIX = "revtree_";
     private static final int TOKEN_BYTES = 32;
-    private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("---rwxrwx");
 
-    private final Path file;
-    private volatile Content content = new Content("", Map.of());
+    /** Longest tick of a file system's clock. Two changes within one tick can leave the file with the same version. */
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final PrivateFile file;
+    private volatile Content content = new Content("", 0, false, Map.of());
 
     /**
      * Content of the file when it was read.
      *
      * @param version tells one content from the next
+     * @param seenNanos when this version was first seen
+     * @param isSettled whether it was read a tick later, so that every further change gives another version
      * @param callers the callers by the hashes of their tokens
      */
-    private record Content(String version, Map<String, Caller> callers) {}
+    private record Content(String version, long seenNanos, boolean isSettled, Map<String, Caller> callers) {}
 
     /**
      * Creates a view of a file, which need not exist yet.
@@ -52,7 +50,7 @@ public final class TokenFile implements Login {
      * @param file the file
      */
     public TokenFile(Path file) {
-        this.file = file;
+        this.file = new PrivateFile(file);
     }
 
     /**
@@ -70,9 +68,11 @@ public final class TokenFile implements Login {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
         String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
-        List<String> lines = without(name);
-        lines.add(role.name().toLowerCase(Locale.ROOT) + " " + hash(token) + " " + name);
-        write(lines);
+        file.change(lines -> {
+            List<String> next = without(name, lines);
+            next.add(role.name().toLowerCase(Locale.ROOT) + " " + hash(token) + " " + name);
+            return next;
+        });
         return token;
     }
 
@@ -84,50 +84,18 @@ public final class TokenFile implements Login {
      * @throws IOException if the file cannot be written
      */
     public boolean remove(String name) throws IOException {
-        List<String> lines = without(name);
-        boolean isThere = lines.size() < lines().size();
-        if (isThere) {
-            write(lines);
-        }
-        return isThere;
+        return file.change(lines -> without(name, lines));
     }
 
-    private List<String> without(String name) throws IOException {
-        List<String> lines = new ArrayList<>(lines());
-        lines.removeIf(line -> line.split(" ", 3)[2].equals(name));
-        return lines;
-    }
-
-    private List<String> lines() throws IOException {
-        try {
-            return Files.readAllLines(file, StandardCharsets.UTF_8).stream()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
-        }
-    }
-
-    private void write(List<String> lines) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        boolean isPosix = Files.getFileStore(folder).supportsFileAttributeView("posix");
-        Path next = isPosix
-                ? Files.createTempFile(
-                        folder,
-                        "tokens",
-                        ".new",
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
-                : Files.createTempFile(folder, "tokens", ".new");
-        try {
-            Files.write(next, lines, StandardCharsets.UTF_8);
-            try {
-                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-            } catch (AtomicMoveNotSupportedException e) {
-                Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+    private List<String> without(String name, List<String> lines) throws IOException {
+        List<String> others = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            Entry entry = entry(lines, i);
+            if (entry == null || !entry.name.equals(name)) {
+                others.add(lines.get(i));
             }
-        } finally {
-            Files.deleteIfExists(next);
         }
+        return others;
     }
 
     @Override
@@ -155,12 +123,16 @@ public final class TokenFile implements Login {
      */
     private Map<String, Caller> callers() {
         try {
-            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            String version = attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();
             Content known = content;
-            if (!known.version.equals(version)) {
-                checkPrivate();
-                known = new Content(version, parse(lines()));
+            String version = file.version();
+            boolean isSame = known.version.equals(version);
+            if (!isSame || !known.isSettled) {
+                long now = System.nanoTime();
+                long seen = isSame ? known.seenNanos : now;
+                if (!isSame) {
+                    checkPrivate();
+                }
+                known = new Content(version, seen, now - seen > TICK_NANOS, parse(file.lines()));
                 content = known;
             }
             return known.callers;
@@ -177,26 +149,35 @@ public final class TokenFile implements Login {
      * @throws IOException if others can, with the remedy in its message
      */
     public void checkPrivate() throws IOException {
-        if (Files.exists(file) && Files.getFileStore(file).supportsFileAttributeView("posix")) {
-            Set<PosixFilePermission> granted = Files.getPosixFilePermissions(file);
-            if (granted.stream().anyMatch(OTHERS::contains)) {
-                throw new IOException(file + " can be read by others; run chmod 600 " + file);
-            }
-        }
+        file.checkPrivate();
     }
 
     private Map<String, Caller> parse(List<String> lines) throws IOException {
         Map<String, Caller> callers = new LinkedHashMap<>();
-        for (String line : lines) {
-            String[] parts = line.split(" ", 3);
-            try {
-                Role role = Role.valueOf(parts[0].toUpperCase(Locale.ROOT));
-                callers.put(parts[1], new Caller(parts[2], role, false, () -> hasRole(parts[1], role)));
-            } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-                throw new IOException(file + " has a line that is not \"ROLE HASH NAME\"; remove it", e);
+        for (int i = 0; i < lines.size(); i++) {
+            Entry entry = entry(lines, i);
+            if (entry != null) {
+                callers.put(
+                        entry.hash, new Caller(entry.name, entry.role, false, () -> hasRole(entry.hash, entry.role)));
             }
         }
         return callers;
+    }
+
+    private record Entry(Role role, String hash, String name) {}
+
+    /** Parses a line; returns null for a comment or an empty one. */
+    private @Nullable Entry entry(List<String> lines, int index) throws IOException {
+        String line = lines.get(index);
+        if (line.isBlank() || line.startsWith("#")) {
+            return null;
+        }
+        String[] parts = line.split(" ", 3);
+        try {
+            return new Entry(Role.valueOf(parts[0].toUpperCase(Locale.ROOT)), parts[1], parts[2]);
+        } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
+            throw new IOException(file.path() + ", line " + (index + 1) + " is not \"ROLE HASH NAME\"; remove it", e);
+        }
     }
 
     private boolean hasRole(String hash, Role role) {
