@@ -2,6 +2,7 @@ package io.revtree.json;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 
 /**
  * A text that holds a JSON value, in JSON or in another syntax such as YAML. The codec reads the value, and asks where a part of it is
@@ -34,6 +35,28 @@ public interface JsonSource {
      * @return the position for an error message, as in {@code line 7}
      */
     String positionOf(String place);
+
+    /**
+     * Returns the name of a member as the key of a map, which can be a number or a bool.
+     *
+     * @param object an object of {@link #parse}
+     * @param name the name of one of its members
+     * @return a text, or an {@link UntypedScalar} if the type of the name depends on the map
+     */
+    default JsonElement key(JsonObject object, String name) {
+        return new JsonPrimitive(name);
+    }
+
+    /**
+     * Returns whether a member of the outermost object defines an anchor, whose value other parts of the text can repeat.
+     *
+     * @param object an object of {@link #parse}
+     * @param name the name of one of its members
+     * @return false for all members of inner objects, and in a syntax without anchors
+     */
+    default boolean definesAnchor(JsonObject object, String name) {
+        return false;
+    }
 
     /**
      * Refuses an object of {@link #parse} that has a member twice, unless the syntax already does. The codec calls it for messages, where
