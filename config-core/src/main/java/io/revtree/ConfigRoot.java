@@ -6,6 +6,7 @@ import io.revtree.collect.Pruner;
 import io.revtree.commit.Branches;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Cuts;
+import io.revtree.history.MergeBases;
 import io.revtree.object.ObjectReader;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.repository.Repository;
@@ -293,6 +294,28 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     public ConfigDiff diff(String from, String to) {
         Repository repository = repository();
         return new ConfigDiff(repository.tree(repository.find(from)), repository.tree(repository.find(to)));
+    }
+
+    /**
+     * Returns the newest common ancestor of two revisions. The differences from it to a branch are the changes of that
+     * branch, without the later ones of the other revision.
+     *
+     * @param one a branch, a tag or a commit's id, perhaps with {@code ~n}
+     * @param other another revision
+     * @return the merge base; the newest one if there are several
+     * @throws RevisionNotFoundException if one of them does not exist
+     * @throws NoCommonAncestorException if no common ancestor is kept
+     */
+    public Commit mergeBase(String one, String other) {
+        Repository repository = repository();
+        Cuts unused = repository.commits().reloadCuts();
+        List<CommitObject> bases =
+                new MergeBases(repository.commits()).of(repository.find(one), repository.find(other));
+        if (bases.isEmpty()) {
+            throw new NoCommonAncestorException(
+                    one + " and " + other + " have no commit in common that is still kept; compare them directly");
+        }
+        return bases.get(0).commit();
     }
 
     /**

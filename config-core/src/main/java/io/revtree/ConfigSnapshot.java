@@ -113,7 +113,19 @@ public final class ConfigSnapshot extends AbstractConfigView {
      *     ({@code config.log_level})
      */
     public SortedMap<String, Commit> blame(String path) {
-        return new Blame(upToDate(), absolute(path)).of(commit, tree);
+        return new Blame(upToDate(), absolute(path), false).of(commit, tree);
+    }
+
+    /**
+     * Returns which commit of {@link #log()} gave each field of a node the value that it has here. Unlike
+     * {@link #blame}, it names the merge for a value from another branch, so the first parent of each commit has the
+     * value that this branch had before.
+     *
+     * @param path the path of the node
+     * @return the commits of the node's own set fields, by the names that {@link #blame} uses
+     */
+    public SortedMap<String, Commit> firstParentBlame(String path) {
+        return new Blame(upToDate(), absolute(path), true).of(commit, tree);
     }
 
     /** Returns the repository after reading which commits other processes pruned. */

@@ -27,11 +27,17 @@ public final class Blame {
 
     private final Repository repository;
     private final ConfigPath path;
+    private final boolean isFirstParent;
 
-    /** Creates the blame of a node. */
-    public Blame(Repository repository, ConfigPath path) {
+    /**
+     * Creates the blame of a node.
+     *
+     * @param isFirstParent whether only first parents are followed, so that a merge is named for the values it brought
+     */
+    public Blame(Repository repository, ConfigPath path, boolean isFirstParent) {
         this.repository = repository;
         this.path = path;
+        this.isFirstParent = isFirstParent;
     }
 
     /**
@@ -67,7 +73,7 @@ public final class Blame {
             Map.Entry<CommitObject, Open> next = open.pollFirstEntry();
             CommitObject commit = next.getKey();
             SortedSet<String> left = next.getValue().fields();
-            for (CommitObject parent : repository.commits().parents(commit)) {
+            for (CommitObject parent : parents(commit)) {
                 Open before =
                         left.isEmpty() ? null : before(parent, next.getValue().node(), left);
                 if (before != null) {
@@ -77,6 +83,14 @@ public final class Blame {
             left.forEach(field -> blame.put(field, commit.commit()));
         }
         return blame;
+    }
+
+    private List<CommitObject> parents(CommitObject commit) {
+        if (!isFirstParent) {
+            return repository.commits().parents(commit);
+        }
+        CommitObject first = repository.commits().parent(commit);
+        return first == null ? List.of() : List.of(first);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +36,13 @@ final class History {
      * @param isLast whether there are no more
      */
     record FoundPage(Commit commit, List<FoundNode> nodes, boolean isLast) {}
+
+    /**
+     * Differences between two revisions.
+     *
+     * @param mergeBase the commit that counts as the old state; null if that is the revision that the caller named
+     */
+    record Comparison(ConfigDiff diff, @Nullable Commit mergeBase) {}
 
     private final ServedTree tree;
 
@@ -89,10 +97,21 @@ final class History {
 
     /** Returns what changed between {@code from} and {@code to}. */
     ConfigDiff diff(Call call) {
+        return compare(call).diff();
+    }
+
+    /** Compares {@code to} with {@code from}, or if {@code merge_base} is set, with the merge base of both. */
+    Comparison compare(Call call) {
         String from = call.parameters().required("from");
-        String to = call.parameters().text("to");
+        String to = Objects.requireNonNullElse(
+                call.parameters().text("to"), tree.root().name());
+        boolean isFromMergeBase = call.parameters().flag("merge_base");
         call.parameters().refuseOthers();
-        return tree.root().diff(from, to == null ? tree.root().name() : to);
+        if (!isFromMergeBase) {
+            return new Comparison(tree.root().diff(from, to), null);
+        }
+        Commit base = tree.root().mergeBase(from, to);
+        return new Comparison(tree.root().diff(base.id().toString(), to), base);
     }
 
     /** Returns the place whose changes are wanted: all if the path is null. */
@@ -127,12 +146,13 @@ final class History {
         }
     }
 
-    /** Returns for each field of the node at {@code path} the commit that set it. */
+    /** Returns for each field of the node at {@code path} the commit that set it; with {@code first_parent}, on this branch. */
     SortedMap<String, Commit> blame(Call call) {
         ConfigSnapshot state = tree.state(call);
         String path = call.parameters().required("path");
+        boolean isFirstParent = call.parameters().flag("first_parent");
         call.parameters().refuseOthers();
-        return state.blame(path);
+        return isFirstParent ? state.firstParentBlame(path) : state.blame(path);
     }
 
     /** Returns the nodes that match {@code pattern} and each {@code where}, behind the path {@code after}. */

@@ -6,6 +6,7 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigPath;
 import io.revtree.FoundNode;
 import io.revtree.server.History.CommitPage;
+import io.revtree.server.History.Comparison;
 import io.revtree.server.History.FoundPage;
 import java.util.List;
 import java.util.SortedMap;
@@ -60,12 +61,13 @@ final class HistoryResource {
         });
     }
 
-    /** Answers {@code GET /v1/diff?from=&to=&path=&json_patch=}. */
+    /** Answers {@code GET /v1/diff?from=&to=&path=&merge_base=&json_patch=}. */
     Reply diff(Call call) {
         HttpApi.allowReads(call);
         String path = call.parameters().text("path");
         boolean isJsonPatch = call.parameters().flag("json_patch");
-        ConfigDiff diff = history.diff(call);
+        Comparison comparison = history.compare(call);
+        ConfigDiff diff = comparison.diff();
         if (isJsonPatch) {
             if (path != null) {
                 throw HttpFault.badRequest("a JSON Patch covers the whole tree; leave out path");
@@ -84,11 +86,15 @@ final class HistoryResource {
             });
             out.endArray();
             out.name("change_count").value(count);
+            Commit mergeBase = comparison.mergeBase();
+            if (mergeBase != null) {
+                TreeJson.commit(out.name("merge_base"), mergeBase);
+            }
             out.endObject();
         });
     }
 
-    /** Answers {@code GET /v1/blame?path=&at=}: for each field, the commit that set it. */
+    /** Answers {@code GET /v1/blame?path=&at=&first_parent=}: for each field, the commit that set it. */
     Reply blame(Call call) {
         HttpApi.allowReads(call);
         SortedMap<String, Commit> fields = history.blame(call);
