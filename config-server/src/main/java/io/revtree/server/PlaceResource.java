@@ -1,29 +1,20 @@
 package io.revtree.server;
 
 import com.google.gson.stream.JsonWriter;
-import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.ExtensionRegistry;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.NodeNotFoundException;
 import io.revtree.options.Access;
-import io.revtree.options.Options;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Schema information for a path: {@code GET /v1/schema?path=}, for programs that build forms and tables. */
 final class PlaceResource {
-
-    private static final ExtensionRegistry ANNOTATIONS = ExtensionRegistry.newInstance();
-
-    static {
-        Options.registerAllExtensions(ANNOTATIONS);
-    }
 
     private final ServedTree tree;
 
@@ -37,20 +28,24 @@ final class PlaceResource {
         String given = call.parameters().text("path");
         call.parameters().refuseOthers();
         ConfigPath path = state.canonicalPath(given == null ? "/" : given);
-        Declaration declared = Declaration.of(state.schema().root(), path);
+        FieldAnnotations annotations = new FieldAnnotations(state.schema());
+        Declaration declared = Declaration.of(state.schema().root(), annotations, path);
         return Reply.json(out -> {
             out.beginObject();
             out.name("path").value(path.toString());
             out.name("type").value(declared.type().getFullName());
             out.name("container").value(declared.isContainer());
             out.name("in_container").value(declared.isInContainer());
+            if (declared.list() != null) {
+                out.name("list").value(declared.list().toString());
+            }
             List<FieldDescriptor> children = new ArrayList<>();
             out.name("fields").beginArray();
             for (FieldDescriptor field : declared.type().getFields()) {
                 if (!declared.isContainer() && isChild(state, path, field)) {
                     children.add(field);
                 } else {
-                    field(out, field, declared.key().contains(field.getName()));
+                    field(out, field, declared.key().contains(field.getName()), annotations.access(field));
                 }
             }
             out.endArray();
@@ -79,31 +74,30 @@ final class PlaceResource {
      * @param isContainer whether the path names a container
      * @param isInContainer whether the path names a child in a container
      * @param key the fields that are the key of a child in this container
+     * @param list the outermost container without keys in which the path names a position; null if there is none
      */
-    private record Declaration(Descriptor type, boolean isContainer, boolean isInContainer, List<String> key) {
+    private record Declaration(
+            Descriptor type,
+            boolean isContainer,
+            boolean isInContainer,
+            List<String> key,
+            @Nullable ConfigPath list) {
 
-        static Declaration of(Descriptor root, ConfigPath path) {
-            Declaration current = new Declaration(root, false, false, List.of());
+        static Declaration of(Descriptor root, FieldAnnotations annotations, ConfigPath path) {
+            Declaration current = new Declaration(root, false, false, List.of(), null);
+            ConfigPath above = ConfigPath.ROOT;
             for (String segment : path.segments()) {
                 if (current.isContainer) {
-                    current = new Declaration(current.type, false, true, current.key);
+                    ConfigPath list = current.list == null && current.key.isEmpty() ? above : current.list;
+                    current = new Declaration(current.type, false, true, current.key, list);
                 } else {
                     FieldDescriptor field = current.type.findFieldByName(segment);
-                    String key = options(field).getExtension(Options.childNode).getKey();
                     current = new Declaration(
-                            field.getMessageType(), field.isRepeated(), false, List.of(key.split("\\s*,\\s*", -1)));
+                            field.getMessageType(), field.isRepeated(), false, annotations.key(field), current.list);
                 }
+                above = above.with(segment);
             }
             return current;
-        }
-    }
-
-    /** Returns the options of a field with Revtree's annotations, whoever declared these. */
-    private static FieldOptions options(FieldDescriptor field) {
-        try {
-            return FieldOptions.parseFrom(field.getOptions().toByteString(), ANNOTATIONS);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException(e); // these bytes were written a moment ago
         }
     }
 
@@ -119,14 +113,18 @@ final class PlaceResource {
         }
     }
 
-    private static void field(JsonWriter out, FieldDescriptor field, boolean isKey) throws IOException {
+    private static void field(JsonWriter out, FieldDescriptor field, boolean isKey, Access access) throws IOException {
         out.beginObject();
         out.name("name").value(field.getName());
         out.name("type").value(type(field));
+        FieldDescriptor wrapped = ExampleValues.wrapped(field);
+        if (wrapped != null) {
+            out.name("wraps").value(type(wrapped));
+        }
+        out.name("example").jsonValue(ExampleValues.of(field));
         if (isKey) {
             out.name("key").value(true);
         }
-        Access access = options(field).getExtension(Options.access);
         if (access != Access.CONFIG) {
             out.name("access").value(access.name());
         }

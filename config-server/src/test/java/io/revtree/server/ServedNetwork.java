@@ -15,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A small network in memory with a server before it, and a client that sends paths as they are. */
@@ -36,20 +37,29 @@ final class ServedNetwork implements AutoCloseable {
     }
 
     ServedNetwork(KvStore store, UnaryOperator<RevtreeServer.Builder> settings) {
+        this(store, ServedNetwork::create, settings);
+    }
+
+    /** Serves another tree. */
+    ServedNetwork(KvStore store, Function<KvStore, ConfigRoot> tree, UnaryOperator<RevtreeServer.Builder> settings) {
         this.store = store;
-        this.root = ConfigRoot.create(
-                store,
-                Network.newBuilder()
-                        .setName("north")
-                        .addDevices(Device.newBuilder().setId("olt-01").setVlan(7))
-                        .addDevices(Device.newBuilder().setId("olt-02").setVlan(8))
-                        .build());
+        this.root = tree.apply(store);
         try {
             server = settings.apply(RevtreeServer.builder(root).stopIdleMillis(1))
                     .start();
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static ConfigRoot create(KvStore store) {
+        return ConfigRoot.create(
+                store,
+                Network.newBuilder()
+                        .setName("north")
+                        .addDevices(Device.newBuilder().setId("olt-01").setVlan(7))
+                        .addDevices(Device.newBuilder().setId("olt-02").setVlan(8))
+                        .build());
     }
 
     /** Opens an empty store in memory. */

@@ -1,0 +1,54 @@
+package io.revtree.server;
+
+import static io.revtree.server.ServedNetwork.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.examples.access.Device;
+import io.revtree.json.JsonCodec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the server says of a place, for forms. */
+class PlaceResourceTest {
+
+    @Test
+    void aPositionNamesItsList() {
+        try (ServedNetwork network = new ServedNetwork()) {
+            JsonObject position = json(network.get("/v1/schema?path=/notes/1"));
+
+            assertThat(position.get("list").getAsString()).isEqualTo("/notes");
+            assertThat(json(network.get("/v1/schema?path=/notes")).has("list")).isFalse();
+            assertThat(json(network.get("/v1/schema?path=/devices/olt-01/ports/1"))
+                            .has("list"))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aKeyThatIsDeclaredInCodeIsNamed() {
+        try (ServedNetwork site = PageSchema.serve()) {
+            JsonObject place = json(site.get("/v1/schema?path=/cables/a"));
+
+            assertThat(place.has("list")).isFalse();
+            assertThat(place.getAsJsonArray("fields").get(0).toString()).contains("\"key\":true", "READ_ONLY");
+            assertThat(place.getAsJsonArray("fields").get(6).toString()).contains("shielded", "\"wraps\":\"bool\"");
+        }
+    }
+
+    @Test
+    void everyFieldAcceptsItsExample() {
+        for (Descriptor type : List.of(
+                Device.getDescriptor(),
+                PageSchema.SCHEMA.root().findFieldByName("cables").getMessageType())) {
+            JsonCodec codec = new JsonCodec(type, PageSchema.SCHEMA.anyTypes());
+            for (FieldDescriptor field : type.getFields()) {
+                String text = "{\"" + field.getName() + "\": " + ExampleValues.of(field) + "}";
+
+                assertThat(codec.read(text, type).getAllFields()).as(text).containsKey(field);
+            }
+        }
+    }
+}
