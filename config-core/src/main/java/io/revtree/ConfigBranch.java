@@ -16,6 +16,7 @@ import io.revtree.hooks.Worktree;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.CommitPatch;
 import io.revtree.repository.Repository;
+import io.revtree.repository.RestoreEdit;
 import io.revtree.thread.Retries;
 import io.revtree.thread.Threads;
 import io.revtree.tree.PathPattern;
@@ -342,18 +343,23 @@ public class ConfigBranch extends TreeEditor {
      * Restores a node and everything below it to an earlier revision, as a new commit. If the node did not exist then,
      * it is removed. The node above must exist.
      *
+     * <p>In a container without keys, an element that was removed since is inserted again, and the others stay.
+     *
      * @param path the path of a node or a container
      * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
      * @return the new commit, or the head if nothing changes
      * @throws RevisionNotFoundException if there is no such revision
+     * @throws ShiftedElementException if a position in the path may belong to another element by now
      */
     public Commit restore(String path, String revision) {
         checkOpen();
         ConfigPath place = absolute(path);
         CommitObject from = repository.find(revision);
-        Tree then = repository.tree(from);
         return repository.reading(
-                from, () -> commit("restore " + place + " from " + revision, tree -> tree.restore(place, then)));
+                from,
+                () -> commit(
+                        "restore " + place + " from " + revision,
+                        RestoreEdit.of(repository, place, from, knownHead().commit())));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.revtree.hooks.SeenChanges;
 import io.revtree.hooks.Worktree;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
+import io.revtree.repository.RestoreEdit;
 import io.revtree.tree.Node;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
@@ -171,13 +172,13 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
      * @param path the path of a node or a container
      * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
      * @throws RevisionNotFoundException if there is no such revision
+     * @throws ShiftedElementException if a position in the path may belong to another element by now
      */
     public void restore(String path, String revision) {
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
-        Tree then = repository.tree(from);
         repository.reading(from, () -> {
-            make(new EditDescription("restore", at), now -> now.restore(at, then));
+            make(new EditDescription("restore", at), RestoreEdit.of(repository, at, from, base().commit()));
             return at;
         });
     }

@@ -103,6 +103,7 @@ public enum FaultKind {
         }
         if (fault instanceof MergeConflictException
                 || fault instanceof NoCommonAncestorException
+                || fault instanceof ShiftedElementException
                 || fault instanceof ExclusiveProxyException) {
             return CONFLICT;
         }

@@ -16,7 +16,8 @@
  *       {@link io.revtree.RevisionNotFoundException}, {@link io.revtree.PrunedRevisionException},
  *       {@link io.revtree.ClosedTransactionException}, {@link io.revtree.ExclusiveProxyException}.
  *   <li><b>Read the newest state and decide again:</b> {@link io.revtree.MergeConflictException},
- *       {@link io.revtree.RejectedChangeException}, {@link io.revtree.NoCommonAncestorException}.
+ *       {@link io.revtree.RejectedChangeException}, {@link io.revtree.NoCommonAncestorException},
+ *       {@link io.revtree.ShiftedElementException}.
  *   <li><b>Try again:</b> {@link io.revtree.ContentionException}, {@link io.revtree.CommitWithdrawnException},
  *       {@link io.revtree.CollectionInterruptedException}, {@link io.revtree.store.StoreUnavailableException}.
  *   <li><b>Find out what happened:</b> {@link io.revtree.UnknownCommitException}; ask

@@ -180,6 +180,19 @@ public final class Container {
         return shorter.edited(new Edit<>(Key.ofPosition(at), null), less, owner);
     }
 
+    /** Returns this container with a child at a position up to its size; the later ones move down. */
+    Container insertAt(int position, Node child, @Nullable EditOwner owner) {
+        List<Node> moved = new ArrayList<>(List.of(child));
+        entriesFrom(Key.ofPosition(position)).forEachRemaining(entry -> moved.add(entry.value()));
+        long more = size() + 1;
+        Container longer = this;
+        int at = position;
+        for (Node each : moved) {
+            longer = longer.edited(new Edit<>(Key.ofPosition(at++), each), more, owner);
+        }
+        return longer;
+    }
+
     private Container edited(Edit<Node> edit, long newSize, @Nullable EditOwner owner) {
         return new Container(settled, edits.put(edit.key(), edit, owner), newSize);
     }

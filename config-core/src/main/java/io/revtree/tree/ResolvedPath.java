@@ -108,14 +108,21 @@ final class ResolvedPath {
         return container == null ? spelled : spelled.field(container.name());
     }
 
-    /** Returns whether a step leads to a child of a container without keys. */
-    boolean leadsThroughList() {
+    /** Returns the first container without keys to whose child a step leads; null if there is none. */
+    @Nullable
+    ResolvedPath outermostList() {
         for (int step = 0; step < length; step++) {
             if (fields[step].form() == ChildField.Form.LISTED) {
-                return true;
+                return containerAt(step);
             }
         }
-        return false;
+        return null;
+    }
+
+    /** Returns the container to whose child a step leads. */
+    ResolvedPath containerAt(int step) {
+        ConfigPath owner = new ResolvedPath(path, from, fields, keys, step, null).spelled();
+        return new ResolvedPath(owner.field(fields[step].name()), from, fields, keys, step, fields[step]);
     }
 
     /** Returns the number of steps to the node, or to the owner of the container. */

@@ -148,8 +148,33 @@ public final class Tree {
 
     /** Restores a node or a container to its state in another tree. */
     public Tree restore(ConfigPath path, Tree other) {
-        return withRoot(DamageLocation.at(
-                path, () -> new TreeEdit(keepingSchema(), path, false, owner).restore(root, other.root)));
+        return restore(path, other, List.of());
+    }
+
+    /**
+     * Restores a node or a container to its state in another tree, which is sealed.
+     *
+     * @param between sealed states that lead from the other tree to this one. They tell whether a position in a
+     *     container without keys still belongs to the same element
+     * @throws io.revtree.ShiftedElementException if it may not
+     */
+    public Tree restore(ConfigPath path, Tree other, List<Tree> between) {
+        return withRoot(DamageLocation.at(path, () -> {
+            TreeEdit edit = new TreeEdit(keepingSchema(), path, false, owner);
+            if (!isInList(path)) {
+                return edit.restore(root, other.root);
+            }
+            Tree now = seal();
+            if (now.isSameAt(path, other)) {
+                return root;
+            }
+            List<Node> states = new ArrayList<>(List.of(other.root));
+            between.forEach(state -> states.add(state.root));
+            states.add(now.root);
+            return ElementTrace.wasRemoved(context, route(path), states)
+                    ? edit.reinsert(root, other.root)
+                    : edit.restore(root, other.root);
+        }));
     }
 
     /** Returns this tree with another root, or this tree itself if the root is the same. */
@@ -240,7 +265,13 @@ public final class Tree {
 
     /** Returns whether a path leads into a container without keys, whose children have only positions. */
     public boolean isInList(ConfigPath path) {
-        return route(path).leadsThroughList();
+        return outermostList(path) != null;
+    }
+
+    /** Returns the first container without keys that a path leads into; null if there is none. */
+    public @Nullable ConfigPath outermostList(ConfigPath path) {
+        ResolvedPath list = route(path).outermostList();
+        return list == null ? null : list.path();
     }
 
     /** Returns a path in the tree's own spelling, whether the node exists or not; throws as {@link #check} does. */

@@ -11,6 +11,7 @@ import io.revtree.collection.EditOwner;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.KeyShape;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ final class TreeEdit {
     private interface Change {
         Node of(Node node);
     }
+
+    private static final String RESTORE_ABOVE = "; restore that node instead";
 
     private final TreeContext context;
     private final ResolvedPath route;
@@ -174,7 +177,7 @@ final class TreeEdit {
                 field, keyed ? container.remove(key, editOwner) : container.removeAt(key.position(), editOwner));
     }
 
-    /** Returns the owner with the child that a step leads to. A position beyond the end means the end. */
+    /** Returns the owner with the child that a step leads to. */
     private Node with(Node owner, int step, Node child) {
         ChildField field = route.field(step);
         Key key = route.key(step);
@@ -185,15 +188,12 @@ final class TreeEdit {
         if (container.get(key) != null) {
             return owner.with(field, container.replace(key, child, editOwner));
         }
-        return owner.with(
-                field,
-                container.insert(
-                        field.form() == ChildField.Form.LISTED ? nextPosition(container) : key, child, editOwner));
+        return owner.with(field, container.insert(key, child, editOwner));
     }
 
     /** Restores a node with everything below it, or a whole container, to its state in {@code other}. */
     Node restore(Node root, Node other) {
-        remedy = "; restore that node instead";
+        remedy = RESTORE_ABOVE;
         ChildField container = route.container();
         if (container != null) {
             Node owner = route.find(other);
@@ -215,6 +215,20 @@ final class TreeEdit {
             return root;
         }
         return change(root, last, owner -> was == null ? without(owner, last) : with(owner, last, was));
+    }
+
+    /** Inserts the element of a list in {@code other} at its position there, or at the end of a shorter list. */
+    Node reinsert(Node root, Node other) {
+        remedy = RESTORE_ABOVE;
+        int last = route.length() - 1;
+        ChildField field = route.field(last);
+        Node was = Objects.requireNonNull(route.find(other));
+        int position = Objects.requireNonNull(route.key(last)).position();
+        return change(root, last, owner -> {
+            Container container = owner.containerOrEmpty(field);
+            int end = nextPosition(container).position();
+            return owner.with(field, container.insertAt(Math.min(position, end), was, editOwner));
+        });
     }
 
     /**

@@ -1,0 +1,53 @@
+package io.revtree.repository;
+
+import io.revtree.ConfigPath;
+import io.revtree.history.CommitObject;
+import io.revtree.tree.Tree;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The edit that restores a place to its state in a commit. Inside a container without keys it reads the commits since
+ * then, which show whether a position still belongs to the same element.
+ */
+public final class RestoreEdit {
+
+    private RestoreEdit() {}
+
+    /**
+     * Returns the edit.
+     *
+     * @param from the commit to restore from
+     * @param newest the newest known commit of the trees that will be edited
+     */
+    public static UnaryOperator<Tree> of(
+            Repository repository, ConfigPath path, CommitObject from, CommitObject newest) {
+        Tree then = repository.tree(from);
+        ConfigPath list = then.outermostList(path);
+        List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest);
+        return tree -> tree.restore(path, then, between);
+    }
+
+    /** Returns the states of a container after a commit, oldest first; none if it is not in the log of the newest. */
+    private static List<Tree> statesSince(
+            Repository repository, ConfigPath list, CommitObject from, CommitObject newest) {
+        List<Tree> states = new ArrayList<>();
+        Iterator<CommitObject> log = repository.commits().firstParents(newest).iterator();
+        CommitObject commit = log.next();
+        while (commit.sequence() > from.sequence()) {
+            Tree tree = repository.tree(commit);
+            if (states.isEmpty() || !tree.isSameAt(list, states.get(states.size() - 1))) {
+                states.add(tree);
+            }
+            if (!log.hasNext()) {
+                break;
+            }
+            commit = log.next();
+        }
+        Collections.reverse(states);
+        return commit.id().equals(from.id()) ? states : List.of();
+    }
+}
