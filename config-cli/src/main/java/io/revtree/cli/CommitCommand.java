@@ -45,7 +45,9 @@ abstract class CommitCommand extends StoreCommand {
                     ? tree.root()
                     : tree.root().with(CommitOptions.standard().message(message));
             if (dryRun) {
-                print(planned.preview(tree, branch), tree, out);
+                ConfigPreview preview = planned.preview(tree, branch);
+                explain();
+                print(preview, tree, out);
                 return;
             }
             Commit commit = planned.make(tree, branch);
@@ -53,6 +55,7 @@ abstract class CommitCommand extends StoreCommand {
                 note("nothing changed");
             } else {
                 landed("commit " + commit.id() + " was made");
+                explain();
                 out.line(commit.id().toString());
             }
         }
@@ -68,6 +71,9 @@ abstract class CommitCommand extends StoreCommand {
             note("nothing would change");
         }
     }
+
+    /** Tells the user what the commit does, if the arguments of the command do not say it. */
+    void explain() {}
 
     /** Returns the message of the commit: the user's, or another one if there is none. */
     final String messageOr(String other) {

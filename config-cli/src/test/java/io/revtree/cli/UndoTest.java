@@ -3,6 +3,8 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +34,7 @@ class UndoTest {
                 .toString();
         revtree.run("import", file, "-m", "two places").commit();
         revtree.run("set", "/adapters/xgs", "vendor=v").commit();
-        revtree.run("undo", "/devices/olt-1").commit();
+        undo("/devices/olt-1");
         revtree.run("diff", "main~1", "main").prints("~ /devices/olt-1 vlan: 8 -> 7");
         assertThat(revtree.run("get", "/").out()).contains("\"name\": \"big\"");
         assertThat(revtree.run("log", "-n", "1").lines().get(0)).matches(".*\tundo [0-9a-f]{12}: two places");
@@ -48,7 +50,7 @@ class UndoTest {
         revtree.run("set", "/devices/olt-1", "vlan=9").commit();
         undoTo(6);
         undoTo(5);
-        revtree.run("undo", "/devices/olt-1").commit();
+        undo("/devices/olt-1");
         revtree.run("get", "/devices/olt-1").fails(1, "no such node");
         revtree.run("undo", "/devices/olt-1").fails(1, "nothing is left to undo");
     }
@@ -66,9 +68,100 @@ class UndoTest {
         revtree.run("undo", "/devices/olt-1").fails(1, "pruned");
     }
 
-    private void undoTo(int vlan) {
-        revtree.run("undo", "/devices/olt-1", "-m", "wrong").commit();
+    @Test
+    void undoNamesWhatItTakesBack() {
+        String id = revtree.run("set", "/devices/olt-1", "vlan=7").commit().substring(0, 12);
+        String what = " back 1 change by tester in commit " + id + ": set /devices/olt-1 vlan\n";
+        assertThat(revtree.run("undo", "--dry-run").err()).isEqualTo("revtree: would take" + what);
+        assertThat(revtree.run("undo").err()).isEqualTo("revtree: took" + what);
+    }
+
+    @Test
+    void anUndoneValueDoesNotComeBackByAnUndoAboveOrBelow() {
+        for (int vlan : new int[] {6, 7, 8, 9}) {
+            revtree.run("set", "/devices/olt-1", "vlan=" + vlan).commit();
+        }
+        undo();
+        undoTo(7);
+        undo("/devices");
+        hasVlan(6);
+        undo();
+        hasVlan(5);
+    }
+
+    @Test
+    void anUndoOfALaterCommitKeepsWhatIsUndoneBelow() {
+        revtree.run("set", "/adapters/xgs", "vendor=1").commit();
+        revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        revtree.run("set", "/adapters/xgs", "vendor=2").commit();
+        revtree.run("set", "/adapters/xgs", "vendor=3").commit();
+        undoTo(5);
+        for (String vendor : List.of("2", "1", "Söhne")) {
+            undo();
+            hasVlan(5);
+            assertThat(revtree.run("get", "/adapters/xgs").out()).contains("\"vendor\": \"" + vendor);
+        }
+    }
+
+    @Test
+    void aCommitThatChangedOnlyTheSchemaIsNotPassedOver() {
+        String newer = CommandLineRun.resource("/access/network.proto")
+                .replace("message Network {", "message Network { string owner = 99;");
+        revtree.run(
+                        "schema",
+                        "--schema",
+                        revtree.file("v2/network.proto", newer).toString())
+                .succeeds();
+        revtree.run("undo").fails(1, "changed only the schema", "undo PATH");
+        revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        undo();
+        revtree.run("undo").fails(1, "changed only the schema");
+        undo("/notes");
+    }
+
+    @Test
+    void undoInAListWithoutKeysDestroysNoOtherElement() {
+        revtree.run("set", "/notes/0", "text=edited").commit();
+        revtree.run("rm", "/notes/0").commit();
+        revtree.run("undo", "/notes/1").fails(1, "/notes/1: ", "revtree undo /notes");
+        revtree.run("restore", "/notes/1", "main~1").fails(1, "restore /notes ");
+        undo("/notes/0");
+        hasNotes("edited", "second");
+        undo("/notes/0");
+        hasNotes("first", "second");
+        revtree.run("add", "/notes", "text=third").commit();
+        undo("/notes/2");
+        hasNotes("first", "second");
+    }
+
+    @Test
+    void theEndOfAPrunedHistoryIsNamed() {
+        revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        revtree.run("prune", "--last", "1").succeeds();
+        undoTo(5);
+        revtree.run("undo", "/devices/olt-1").fails(1, "nothing is left to undo; older commits were pruned");
+    }
+
+    private void hasNotes(String... texts) {
+        assertThat(revtree.run("find", "/notes/*").lines())
+                .extracting(line -> line.replaceAll(".*\"text\":\"(\\w+)\".*", "$1"))
+                .containsExactly(texts);
+    }
+
+    private void hasVlan(int vlan) {
         assertThat(revtree.run("get", "/devices/olt-1").out()).contains("\"vlan\": " + vlan);
+    }
+
+    private void undo(String... arguments) {
+        CommandLineRun.Result result = revtree.run(
+                Stream.concat(Stream.of("undo"), Stream.of(arguments)).toArray(String[]::new));
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.out()).matches("[0-9a-f]{64}\n");
+    }
+
+    private void undoTo(int vlan) {
+        undo("/devices/olt-1", "-m", "wrong");
+        hasVlan(vlan);
     }
 
     @Test
