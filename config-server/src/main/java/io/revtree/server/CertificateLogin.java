@@ -25,6 +25,9 @@ record CertificateLogin(TokenFile callers) implements Login {
         if (certificates == null || certificates.length == 0) {
             return null;
         }
+        if (TokenFile.token(request) != null) {
+            return callers.caller(request);
+        }
         String name = commonName(certificates[0]);
         Caller known = name == null ? null : callers.named(name);
         // A browser sends the certificate with requests of other pages too, as it does with cookies.

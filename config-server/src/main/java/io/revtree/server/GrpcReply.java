@@ -95,7 +95,6 @@ final class GrpcReply {
                 .put(
                         "grpc-status-details-bin",
                         Base64.getEncoder().withoutPadding().encodeToString(details));
-        // As the last write, it reaches the client even if the server has not read all of the request.
         response.write(true, ByteBuffer.allocate(0), callback);
     }
 

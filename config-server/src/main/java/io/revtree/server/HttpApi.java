@@ -68,6 +68,7 @@ final class HttpApi extends Handler.Abstract {
     private final RequestLimit writes = limit(WRITES_MAX);
     private final RequestLimit storeCalls = limit(STORE_CALLS_MAX);
     private final Semaphore longReplies = ReplyStream.longReplies();
+    private final Semaphore discarding = UnreadBody.permits();
     private final @Nullable ServerMetrics metrics;
 
     HttpApi(
@@ -152,14 +153,14 @@ final class HttpApi extends Handler.Abstract {
                 return true;
             }
             if (path.equals(LoginResource.CODE_PATH)) {
-                send(login.redeem(request), request, response, callback);
+                send(login.redeem(request, response), request, response, callback);
                 return true;
             }
             Caller caller = caller(request);
             request.setAttribute(CALLER, caller.name());
             Call call = new Call(request, caller, bodyLimit);
             if (path.equals(LoginResource.TOKEN_PATH)) {
-                send(login.reply(call), request, response, callback);
+                send(login.reply(call, response), request, response, callback);
                 return true;
             }
             boolean isGrpc = GrpcReply.isFor(request);
@@ -276,7 +277,7 @@ final class HttpApi extends Handler.Abstract {
     }
 
     static HttpFault notAllowed(Call call, String allowed) {
-        return new HttpFault(405, FaultKind.INVALID, call.method() + " is not known here; there are " + allowed);
+        return HttpFault.notAllowed(call.method(), allowed);
     }
 
     // Responses
@@ -309,7 +310,8 @@ final class HttpApi extends Handler.Abstract {
         return true;
     }
 
-    private void fail(Throwable fault, Request request, Response response, Callback callback) {
+    private void fail(Throwable fault, Request request, Response response, Callback completion) {
+        Callback callback = UnreadBody.discardBefore(completion, request, discarding);
         boolean isGone = response.isCommitted() && fault instanceof IOException;
         if (GrpcReply.isFor(request) && !isGone) {
             GrpcReply.fail(fault, request, response, callback);

@@ -10,6 +10,7 @@ final class HttpFault extends RuntimeException {
 
     private final int status;
     private final FaultKind kind;
+    private @Nullable String allowed;
 
     HttpFault(int status, FaultKind kind, String message) {
         this(status, kind, message, null);
@@ -23,6 +24,19 @@ final class HttpFault extends RuntimeException {
 
     static HttpFault badRequest(String message) {
         return new HttpFault(400, FaultKind.INVALID, message);
+    }
+
+    /** Returns the fault for a method that a resource does not have, with those that it has. */
+    static HttpFault notAllowed(String method, String allowed) {
+        HttpFault fault = new HttpFault(405, FaultKind.INVALID, method + " is not known here; there are " + allowed);
+        fault.allowed = allowed.replace("GET", "GET, HEAD");
+        return fault;
+    }
+
+    /** Returns the value of the header {@code Allow}; null unless the method was refused. */
+    @Nullable
+    String allowed() {
+        return allowed;
     }
 
     int status() {

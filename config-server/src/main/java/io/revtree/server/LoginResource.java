@@ -2,6 +2,7 @@ package io.revtree.server;
 
 import io.revtree.FaultKind;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 
 /**
  * Logins of browsers, which get a cookie: for the code in the URL that the command line prints, or for a token that the
@@ -19,7 +20,7 @@ final class LoginResource {
     }
 
     /** Takes the code in a URL, and sends the browser to the page. */
-    Reply redeem(Request request) {
+    Reply redeem(Request request, Response response) {
         Parameters parameters = Parameters.parse(request.getHttpURI().getQuery());
         Caller caller = sessions.redeem(parameters.required("code"));
         if (caller == null) {
@@ -32,11 +33,12 @@ final class LoginResource {
                     FaultKind.REFUSED,
                     "this link has been used; start revtree serve again for a new one, or log in with a token");
         }
-        return Reply.empty(303).with("Location", "/").with("Set-Cookie", cookie(sessions.begin(caller), request));
+        begin(caller, request, response);
+        return Reply.empty(303).with("Location", "/");
     }
 
     /** Begins a session for a caller who sent a token, or ends the session of a browser. */
-    Reply reply(Call call) {
+    Reply reply(Call call, Response response) {
         boolean begins = call.method().equals("POST");
         if (!begins && !call.method().equals("DELETE")) {
             throw HttpApi.notAllowed(call, "POST, DELETE");
@@ -45,16 +47,15 @@ final class LoginResource {
         Request request = call.request();
         if (!begins) {
             sessions.end(request);
-            return Reply.empty(204).with("Set-Cookie", cookie("", request) + "; Max-Age=0");
+            SessionCookie.remove(request, response);
+        } else if (!Sessions.isInSession(call)) { // a session begins no further one, which would depend on it
+            begin(call.caller(), request, response);
         }
-        // A session begins no further one, which would depend on it.
-        return Sessions.isInSession(call)
-                ? Reply.empty(204)
-                : Reply.empty(204).with("Set-Cookie", cookie(sessions.begin(call.caller()), request));
+        return Reply.empty(204);
     }
 
-    private static String cookie(String value, Request request) {
-        return Sessions.COOKIE + "=" + value + "; Path=/; HttpOnly; SameSite=Strict"
-                + (request.isSecure() ? "; Secure" : "");
+    private void begin(Caller caller, Request request, Response response) {
+        sessions.end(request);
+        SessionCookie.set(sessions.begin(caller), request, response);
     }
 }

@@ -48,6 +48,10 @@ final class Problem {
             }
             out.endObject();
         });
+        String allowed = own == null ? null : own.allowed();
+        if (allowed != null) {
+            return reply.with("Allow", allowed);
+        }
         return status == HttpStatus.SERVICE_UNAVAILABLE_503 ? reply.with("Retry-After", RETRY_AFTER) : reply;
     }
 

@@ -3,9 +3,7 @@ package io.revtree.server;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sessions implements Login {
 
-    static final String COOKIE = "revtree_session";
+    /** Attribute of a request whose caller is known by a session. */
+    private static final String IN_SESSION = Sessions.class.getName();
 
     private static final int SESSIONS_MAX = 10_000;
 
@@ -69,21 +68,25 @@ final class Sessions implements Login {
 
     /** Returns whether the caller is known by the cookie of a session, and can therefore log out. */
     static boolean isInSession(Call call) {
-        return call.caller().byCookie() && !cookies(call.request()).isEmpty();
+        return call.request().getAttribute(IN_SESSION) != null;
     }
 
     /** Ends the sessions whose cookies a request has. */
     void end(Request request) {
         synchronized (callers) {
-            cookies(request).forEach(callers::remove);
+            SessionCookie.values(request).forEach(callers::remove);
         }
     }
 
     @Override
     public @Nullable Caller caller(Request request) {
-        for (String cookie : cookies(request)) {
+        if (TokenFile.token(request) != null) {
+            return null;
+        }
+        for (String cookie : SessionCookie.values(request)) {
             Caller caller = callerOf(cookie);
             if (caller != null && caller.isLoggedIn()) {
+                request.setAttribute(IN_SESSION, true);
                 return caller;
             }
         }
@@ -94,12 +97,5 @@ final class Sessions implements Login {
         synchronized (callers) {
             return callers.get(cookie);
         }
-    }
-
-    private static List<String> cookies(Request request) {
-        return Request.getCookies(request).stream()
-                .filter(cookie -> cookie.getName().equals(COOKIE))
-                .map(HttpCookie::getValue)
-                .toList();
     }
 }

@@ -100,11 +100,18 @@ public final class TokenFile implements Login {
 
     @Override
     public @Nullable Caller caller(Request request) {
+        String token = token(request);
+        return token == null ? null : callers().get(hash(token));
+    }
+
+    /**
+     * Returns the token that a request has, which alone decides who sends it; null if it has none. Other schemes of
+     * {@code Authorization} are for a proxy.
+     */
+    static @Nullable String token(Request request) {
         String given = request.getHeaders().get("Authorization");
-        if (given == null || !given.regionMatches(true, 0, "Bearer ", 0, 7)) {
-            return null;
-        }
-        return callers().get(hash(given.substring(7).strip()));
+        String[] parts = given == null ? new String[] {""} : (given + " ").split(" ", 2);
+        return parts[0].equalsIgnoreCase("Bearer") ? parts[1].strip() : null;
     }
 
     /** Returns the caller of a name; null if there is no token for it. */

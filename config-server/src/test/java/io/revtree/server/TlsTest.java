@@ -10,6 +10,7 @@ import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.Node;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -61,15 +62,16 @@ class TlsTest {
      *
      * @param options further options for TLS
      */
-    private HttpResponse<String> get(HttpClient.Version version, String options)
+    private HttpResponse<String> get(HttpClient.Version version, String options, String... headers)
             throws IOException, InterruptedException {
         TlsSettings settings =
                 TlsSettings.of(StoreUrl.parse("https://localhost?ca=" + folder.resolve("both.crt") + options));
+        HttpRequest.Builder request = network.to(DEVICE);
         return HttpClient.newBuilder()
                 .sslContext(settings.context())
                 .version(version)
                 .build()
-                .send(network.to(DEVICE).build(), BodyHandlers.ofString());
+                .send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
     }
 
     private static String certificate(HttpResponse<String> response) throws IOException {
@@ -126,6 +128,10 @@ class TlsTest {
 
         assertThat(get(HttpClient.Version.HTTP_2, second).statusCode()).isEqualTo(200);
         assertThat(get(HttpClient.Version.HTTP_1_1, second).statusCode()).isEqualTo(200);
+        assertThat(get(HttpClient.Version.HTTP_2, second, "Authorization", "Bearer unknown")
+                        .statusCode())
+                .as("with a token, which decides")
+                .isEqualTo(401);
     }
 
     @Test

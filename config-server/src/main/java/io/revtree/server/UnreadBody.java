@@ -1,0 +1,67 @@
+package io.revtree.server;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Rest of the body of a refused HTTP/2 request, which is discarded after the refusal was sent. Jetty would otherwise
+ * reset the stream, and a client that is still sending then reports a cancelled call instead of the refusal.
+ */
+final class UnreadBody implements Runnable {
+
+    private static final int BODIES_MAX = 1_000;
+    private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    private final Request request;
+    private final Runnable ended;
+    private final long began = System.nanoTime();
+
+    private UnreadBody(Request request, Runnable ended) {
+        this.request = request;
+        this.ended = ended;
+    }
+
+    /** Returns the permits of one server, since clients without a login can keep such requests open. */
+    static Semaphore permits() {
+        return new Semaphore(BODIES_MAX);
+    }
+
+    /** Returns a callback for the response that completes the request only when its body has ended. */
+    static Callback discardBefore(Callback completion, Request request, Semaphore permits) {
+        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2
+                || request.getHeaders().contains("Expect")) {
+            return completion;
+        }
+        Runnable ended = () -> {
+            permits.release();
+            completion.succeeded();
+        };
+        return Callback.from(
+                () -> {
+                    if (permits.tryAcquire()) {
+                        new UnreadBody(request, ended).run();
+                    } else {
+                        completion.succeeded();
+                    }
+                },
+                completion::failed);
+    }
+
+    /** Discards what has arrived; the server calls this again when there is more. */
+    @Override
+    public void run() {
+        for (Content.Chunk chunk = request.read(); chunk != null; chunk = request.read()) {
+            boolean isOver = chunk.isLast() || Content.Chunk.isFailure(chunk) || System.nanoTime() - began > NANOS_MAX;
+            chunk.release();
+            if (isOver) {
+                ended.run();
+                return;
+            }
+        }
+        request.demand(this);
+    }
+}
