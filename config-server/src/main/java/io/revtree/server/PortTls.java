@@ -46,7 +46,7 @@ record PortTls(Path certificate, Path key, @Nullable Path clientAuthorities) {
         return List.of(
                 new SslConnectionFactory(tls, choice.getProtocol()),
                 choice,
-                new HTTP2ServerConnectionFactory(secure),
+                Http2Settings.apply(new HTTP2ServerConnectionFactory(secure)),
                 http1);
     }
 }

@@ -434,7 +434,8 @@ public final class RevtreeServer implements AutoCloseable {
 
         private List<ConnectionFactory> protocols(HttpConfiguration http) throws IOException {
             if (tls == null) {
-                return List.of(new HttpConnectionFactory(http), new HTTP2CServerConnectionFactory(http));
+                return List.of(
+                        new HttpConnectionFactory(http), Http2Settings.apply(new HTTP2CServerConnectionFactory(http)));
             }
             try {
                 return tls.protocols(http);
