@@ -145,6 +145,24 @@ public final class JsonCodec {
     }
 
     /**
+     * Applies a JSON Merge Patch (RFC 7396). Fields have either of their names, also within an Any, and a member of a oneof displaces
+     * the others.
+     *
+     * @param message the present values
+     * @param patch the changes
+     * @return the changed message
+     * @throws InvalidJsonException where the patch does not follow its syntax, or does not fit the type
+     */
+    public Message patch(Message message, JsonSource patch) {
+        Descriptor type = message.getDescriptorForType();
+        return read(
+                patch,
+                type.getFullName(),
+                false,
+                (reader, changes) -> reader.read(new MergePatch(types).apply(element(message), changes, type), type));
+    }
+
+    /**
      * Reads the JSON of one field, to make it part of the JSON of a message.
      *
      * @param text the JSON
@@ -164,7 +182,8 @@ public final class JsonCodec {
         try {
             return read.apply(new MessageReader(types, source, whole), element);
         } catch (UnfitJsonException e) {
-            throw new InvalidJsonException(e, source.positionOf(e.place()), name);
+            UnfitJsonException inText = e.below(source.place());
+            throw new InvalidJsonException(inText, source.positionOf(inText.place()), name);
         }
     }
 

@@ -29,6 +29,15 @@ public interface JsonSource {
     JsonElement parse();
 
     /**
+     * Returns where in the text the value of {@link #parse} is.
+     *
+     * @return {@code $} if it is the whole text, otherwise a path such as {@code $.edits[0].value}
+     */
+    default String place() {
+        return "$";
+    }
+
+    /**
      * Returns the position at which a value begins.
      *
      * @param place the path from the whole value to this one, as in {@code $.devices[3].vlan}

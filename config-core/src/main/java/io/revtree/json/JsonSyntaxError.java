@@ -36,6 +36,7 @@ final class JsonSyntaxError {
     }
 
     private final String text;
+    private final boolean isStrict;
 
     /** The positions of all brackets that are open. */
     private final Deque<Integer> open = new ArrayDeque<>();
@@ -47,16 +48,22 @@ final class JsonSyntaxError {
     /** Position of a typographic quotation mark within the last string; it may have been meant as the end. */
     private int quoteWithin = -1;
 
-    private JsonSyntaxError(String text) {
+    private JsonSyntaxError(String text, boolean isStrict) {
         this.text = text;
+        this.isStrict = isStrict;
     }
 
-    /** Returns the exception for a text that the parser refused. */
-    static InvalidJsonException in(String text, Throwable refusal) {
-        JsonSyntaxError error = new JsonSyntaxError(text);
+    /**
+     * Returns the exception for a text that the parser refused.
+     *
+     * @param isStrict whether the parser was strict
+     * @param prefix the beginning of the position
+     */
+    static InvalidJsonException in(String text, boolean isStrict, String prefix, Throwable refusal) {
+        JsonSyntaxError error = new JsonSyntaxError(text, isStrict);
         String reason = error.find();
         String problem = reason == null ? "not JSON" : error.at >= text.length() ? reason : "not JSON: " + reason;
-        return new InvalidJsonException(TextPosition.of(text, error.at).toString(), problem, refusal);
+        return new InvalidJsonException(prefix + TextPosition.of(text, error.at), problem, refusal);
     }
 
     /** Finds the error, and moves {@link #at} to it. */
@@ -174,6 +181,10 @@ final class JsonSyntaxError {
             if (c == '\\' && !isEscape()) {
                 return "\\ begins an escape; write \\\\ for the character itself";
             }
+            if (c < ' ' && isStrict) {
+                return "a text has a line break or another control character; write it as \\u%04x, or close the text by \""
+                        .formatted((int) c);
+            }
             if (c == '\\') {
                 at++;
             } else if (quoteWithin < 0 && ForeignCharacter.isTypographicQuote(c)) {
@@ -205,12 +216,16 @@ final class JsonSyntaxError {
         if (problem != null) {
             return problem;
         }
+        String lowerCase = word.toLowerCase(Locale.ROOT);
+        if (isStrict && LITERAL.matcher(word).matches() && !word.equals(lowerCase)) {
+            return word + " is written " + lowerCase;
+        }
         if (LITERAL.matcher(word).matches() || NUMBER.matcher(word).matches()) {
             at += word.length();
             next = afterValue();
             return null;
         }
-        return switch (word.toLowerCase(Locale.ROOT)) {
+        return switch (lowerCase) {
             case "none", "nil", "undefined" -> shown + " is written null";
             default -> {
                 boolean isNumber = DIGITS.matcher(word).matches()

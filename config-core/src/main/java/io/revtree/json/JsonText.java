@@ -6,16 +6,21 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.MalformedJsonException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parser for JSON text, which also finds the line of a value. */
+/**
+ * Parser for JSON text, which also finds the line of a value. Unless it is strict, it forgives what people type without
+ * ambiguity, such as {@code True} and a line break within a string.
+ */
 final class JsonText implements JsonSource {
 
     /**
@@ -27,18 +32,36 @@ final class JsonText implements JsonSource {
     private static final Pattern LINE = Pattern.compile("line \\d+");
 
     private final String text;
+    private final boolean isStrict;
+
+    /** The beginning of each position. */
+    private final String prefix;
+
+    private final Map<String, Integer> itemsMax;
 
     /** Errors for the objects that have a member twice. */
     private final IdentityHashMap<JsonObject, InvalidJsonException> doubled = new IdentityHashMap<>();
 
     JsonText(String text) {
-        this.text = text;
+        this(text, false, "", Map.of());
     }
 
-    /** Parses the text. Of a member that stands twice, the last one counts. */
+    private JsonText(String text, boolean isStrict, String prefix, Map<String, Integer> itemsMax) {
+        this.text = text;
+        this.isStrict = isStrict;
+        this.prefix = prefix;
+        this.itemsMax = itemsMax;
+    }
+
+    /** Returns the parser of {@link JsonPart#parse(String, String, Map)}. */
+    static JsonText strict(String name, String text, Map<String, Integer> itemsMax) {
+        return new JsonText(text, true, name + ", ", itemsMax);
+    }
+
+    /** Parses the text. Of a member that stands twice, the last one counts, unless the parser is strict. */
     @Override
     public JsonElement parse() {
-        JsonReader reader = reader(text);
+        JsonReader reader = reader();
         try {
             JsonElement element = element(reader, 0);
             if (reader.peek() != JsonToken.END_DOCUMENT) {
@@ -47,13 +70,14 @@ final class JsonText implements JsonSource {
             return element;
         } catch (IOException | NumberFormatException e) {
             // The latter comes of \\u without four digits.
-            throw JsonSyntaxError.in(text, e);
+            throw JsonSyntaxError.in(text, isStrict, prefix, e);
         }
     }
 
     /** Returns a reader without the limit that Gson has for the depth, since this class has its own. */
-    private static JsonReader reader(String text) {
+    private JsonReader reader() {
         JsonReader reader = new JsonReader(new StringReader(text));
+        reader.setStrictness(isStrict ? Strictness.STRICT : Strictness.LEGACY_STRICT);
         reader.setNestingLimit(Integer.MAX_VALUE);
         return reader;
     }
@@ -84,8 +108,11 @@ final class JsonText implements JsonSource {
             int size = object.size();
             object.add(name, element(reader, depth + 1));
             if (object.size() == size) {
-                doubled.putIfAbsent(
-                        object, new InvalidJsonException(line(reader), "\"" + name + "\" stands twice in one object"));
+                var problem = new InvalidJsonException(line(reader), "\"" + name + "\" stands twice in one object");
+                if (isStrict) {
+                    throw problem;
+                }
+                doubled.putIfAbsent(object, problem);
             }
         }
         reader.endObject();
@@ -94,8 +121,14 @@ final class JsonText implements JsonSource {
 
     private JsonArray array(JsonReader reader, int depth) throws IOException {
         JsonArray array = new JsonArray();
+        String place = depth == 1 ? reader.getPath() : "";
+        int max = itemsMax.getOrDefault(place, Integer.MAX_VALUE);
         reader.beginArray();
         while (reader.hasNext()) {
+            if (array.size() == max) {
+                throw new InvalidJsonException(
+                        line(reader) + ", " + place, "has more than " + max + " items; send them in several parts");
+            }
             array.add(element(reader, depth + 1));
         }
         reader.endArray();
@@ -113,7 +146,7 @@ final class JsonText implements JsonSource {
     /** Returns the line in which the value at a place begins. */
     @Override
     public String positionOf(String place) {
-        JsonReader reader = reader(text);
+        JsonReader reader = reader();
         try {
             for (JsonToken token = reader.peek(); token != JsonToken.END_DOCUMENT; token = reader.peek()) {
                 boolean isValue =
@@ -142,8 +175,8 @@ final class JsonText implements JsonSource {
         }
     }
 
-    private static String line(JsonReader reader) {
+    private String line(JsonReader reader) {
         Matcher line = LINE.matcher(reader.toString());
-        return line.find() ? line.group() : "somewhere";
+        return prefix + (line.find() ? line.group() : "somewhere");
     }
 }

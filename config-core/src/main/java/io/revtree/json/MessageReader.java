@@ -159,7 +159,7 @@ final class MessageReader {
         return field;
     }
 
-    private static UnfitJsonException givenTwice(FieldDescriptor field) {
+    static UnfitJsonException givenTwice(FieldDescriptor field) {
         return new UnfitJsonException("the field " + field.getName() + " is given twice; give it once");
     }
 

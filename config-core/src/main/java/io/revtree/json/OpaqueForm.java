@@ -51,7 +51,7 @@ final class OpaqueForm {
                 : null;
     }
 
-    private static boolean isOpaque(JsonElement json) {
+    static boolean isOpaque(JsonElement json) {
         return json instanceof JsonObject object && object.size() == 2 && object.has(TYPE) && object.has(BYTES);
     }
 }

@@ -20,7 +20,8 @@ final class UnfitJsonException extends RuntimeException {
         super(problem);
     }
 
-    private static String shown(JsonElement value) {
+    /** Returns the beginning of a value, for a message. */
+    static String shown(JsonElement value) {
         TextOutput output = new TextOutput(false);
         output.value(value);
         String text = output.toString();
@@ -36,6 +37,12 @@ final class UnfitJsonException extends RuntimeException {
     /** Adds the position in a list that has the value. */
     UnfitJsonException in(int position) {
         place = "[" + position + "]" + place;
+        return this;
+    }
+
+    /** Adds the place of a message that is a part of its text, as in {@code $.edits[0].value}. */
+    UnfitJsonException below(String message) {
+        place = message.substring(1) + place;
         return this;
     }
 

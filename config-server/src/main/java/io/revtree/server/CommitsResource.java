@@ -1,19 +1,12 @@
 package io.revtree.server;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import io.revtree.Commit;
 import io.revtree.ConfigTransaction;
-import io.revtree.FaultKind;
 import io.revtree.PrunedRevisionException;
-import io.revtree.server.TreeJson.PathType;
+import io.revtree.json.JsonPart;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +35,7 @@ final class CommitsResource {
         }
         HttpApi.allowReads(call);
         call.parameters().refuseOthers();
-        Commit commit = tree.root().at(rest.substring(1)).commit();
+        Commit commit = tree.root().at(Routes.name(call, PREFIX)).commit();
         FirstChanges changes = changes(commit);
         if (changes == null) {
             return Reply.json(out -> TreeJson.commit(out, commit));
@@ -75,26 +68,21 @@ final class CommitsResource {
     }
 
     private Reply commit(Call call) {
-        JsonObject body = object(call.body(Reply.JSON));
-        refuseOthers(body, Set.of("message", "base", "require", "edits"), "the body");
-        String message = text(body, "message");
-        String base = text(body, "base");
-        List<String> required = new ArrayList<>();
-        for (JsonElement path : array(body, "require")) {
-            required.add(path.getAsString());
-        }
-        List<Edit> edits = new ArrayList<>();
-        for (JsonElement edit : array(body, "edits")) {
-            edits.add(edit(edit, edits.size()));
-        }
-        checkCount(edits.size());
+        JsonPart body = JsonPart.parse("the body", call.body(Reply.JSON), Map.of("$.edits", EDITS_MAX));
+        body.refuseOthers("message", "base", "require", "edits");
+        JsonPart message = body.member("message");
+        JsonPart base = body.member("base");
         List<Edit> all = new ArrayList<>();
         if (message != null) {
-            all.add(transaction -> transaction.message(message));
+            String text = message.text();
+            String parameter = call.parameters().text("message");
+            if (parameter != null && !parameter.equals(text)) {
+                throw message.refusal("the parameter message has another text; give one of them");
+            }
+            all.add(transaction -> transaction.message(text));
         }
-        required.forEach(path -> all.add(transaction -> transaction.require(path)));
-        all.addAll(edits);
-        CommitOutcome outcome = commit(call, base, all);
+        all.addAll(new JsonEdits(tree).read(body));
+        CommitOutcome outcome = commit(call, base == null ? null : base.text(), all);
         return outcome.reply(tree.json()).with(outcome.commit() == null ? 200 : 201);
     }
 
@@ -104,6 +92,7 @@ final class CommitsResource {
      * @param base the commit that the client had read, with whose successors the edits are merged; null for the newest
      */
     CommitOutcome commit(Call call, @Nullable String base, List<Edit> edits) {
+        Preconditions.refuse(call, "give base, the commit that was read, and require for places that must not change");
         Consumer<ConfigTransaction> all = transaction -> edits.forEach(edit -> edit.apply(transaction));
         if (base != null) {
             return committer.editSince(call, base, all);
@@ -118,87 +107,6 @@ final class CommitsResource {
     static void checkCount(int edits) {
         if (edits == 0 || edits > EDITS_MAX) {
             throw HttpFault.badRequest("a commit has 1 to " + EDITS_MAX + " edits, not " + edits);
-        }
-    }
-
-    private Edit edit(JsonElement element, int index) {
-        String name = "edit " + (index + 1);
-        if (!(element instanceof JsonObject edit)) {
-            throw HttpFault.badRequest(name + " is not an object with op, path and value");
-        }
-        refuseOthers(edit, Set.of("op", "path", "value", "depth"), name);
-        String path = text(edit, "path");
-        String op = text(edit, "op");
-        if (path == null || op == null) {
-            throw HttpFault.badRequest(name + " lacks " + (path == null ? "path" : "op"));
-        }
-        if (op.equals("remove")) {
-            return transaction -> transaction.remove(path);
-        }
-        JsonElement value = edit.get("value");
-        if (value == null) {
-            throw HttpFault.badRequest(name + " lacks value");
-        }
-        TreeJson json = tree.json();
-        switch (op) {
-            case "patch" -> {
-                MergePatch patch = MergePatch.of(json, value);
-                return transaction -> transaction.update(path, patch.apply(transaction.get(path)));
-            }
-            case "put", "add" -> {
-                PathType type = json.type(tree.root().head().canonicalPath(path));
-                var message = json.read(value.toString(), type.type());
-                if (op.equals("add")) {
-                    return transaction -> transaction.add(path, message);
-                }
-                boolean isWhole = edit.get("depth") instanceof JsonPrimitive depth
-                        && depth.getAsString().equals("all");
-                return new Put(path, message, isWhole);
-            }
-            default ->
-                throw HttpFault.badRequest(name + " has the op " + op + "; there are patch, put, add and remove");
-        }
-    }
-
-    private static JsonObject object(String text) {
-        try {
-            if (JsonParser.parseString(text) instanceof JsonObject object) {
-                return object;
-            }
-        } catch (JsonParseException e) {
-            throw new HttpFault(400, FaultKind.INVALID, "the body is not JSON: " + e.getMessage(), e);
-        }
-        throw HttpFault.badRequest("the body is not a JSON object");
-    }
-
-    private static @Nullable String text(JsonObject object, String member) {
-        JsonElement value = object.get(member);
-        if (value == null || value.isJsonNull()) {
-            return null;
-        }
-        if (value instanceof JsonPrimitive text && text.isString()) {
-            return text.getAsString();
-        }
-        throw HttpFault.badRequest(member + " is a text, not " + value);
-    }
-
-    private static JsonArray array(JsonObject object, String member) {
-        JsonElement value = object.get(member);
-        if (value == null) {
-            return new JsonArray();
-        }
-        if (value instanceof JsonArray array) {
-            return array;
-        }
-        throw HttpFault.badRequest(member + " is an array, not " + value);
-    }
-
-    private static void refuseOthers(JsonObject object, Set<String> known, String name) {
-        for (String member : object.keySet()) {
-            if (!known.contains(member)) {
-                throw HttpFault.badRequest(name + " has a member " + member + ", which means nothing; there are "
-                        + String.join(", ", new java.util.TreeSet<>(known)));
-            }
         }
     }
 }

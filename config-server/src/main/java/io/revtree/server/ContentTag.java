@@ -1,11 +1,10 @@
 package io.revtree.server;
 
 import io.revtree.ConfigTransaction;
-import io.revtree.FaultKind;
 import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,28 +33,30 @@ record ContentTag(int depth, RevisionId content) {
         return depth < 0 || (levels >= 0 && depth >= levels);
     }
 
-    /** Returns whether one of the tags of {@code If-None-Match} is this one. */
-    boolean isIn(@Nullable String header) {
-        return header != null && (header.strip().equals("*") || parse(header).contains(this));
-    }
-
     /**
      * Makes a commit depend on the content that the header {@code If-Match} names, until it has landed.
      *
-     * @param header the tags, of which one must match
+     * @param match the tags, of which one must match
      * @param path the path that the request changes
      * @param levels the levels of children that the request replaces or removes; -1 for all
      * @throws HttpFault if none matches
      */
-    static void require(ConfigTransaction transaction, String header, String path, int levels) {
-        if (header.strip().equals("*")) {
+    static void require(ConfigTransaction transaction, EntityTags match, String path, int levels) {
+        if (match.isAny()) {
             if (!transaction.exists(path)) {
-                throw changed(path + " does not exist any more");
+                throw Preconditions.failed(path + " does not exist any more");
             }
             return;
         }
+        List<ContentTag> tags = match.tags().stream()
+                .map(ContentTag::parse)
+                .filter(Objects::nonNull)
+                .toList();
+        if (tags.isEmpty()) {
+            throw match.foreign(path);
+        }
         boolean tooShallow = false;
-        for (ContentTag tag : parse(header)) {
+        for (ContentTag tag : tags) {
             if (!tag.covers(levels)) {
                 tooShallow = true;
             } else if (tag.isOf(transaction, path)) {
@@ -63,7 +64,7 @@ record ContentTag(int depth, RevisionId content) {
                 return;
             }
         }
-        throw changed(
+        throw Preconditions.failed(
                 tooShallow
                         ? "the tag covers less of " + path
                                 + " than this request changes; take the tag of a read with depth=all"
@@ -86,33 +87,13 @@ record ContentTag(int depth, RevisionId content) {
      */
     static void requireAbsent(ConfigTransaction transaction, String path) {
         if (transaction.exists(path)) {
-            throw changed(path + " exists already");
+            throw Preconditions.failed(path + " exists already");
         }
         transaction.require(path);
     }
 
-    private static HttpFault changed(String message) {
-        return new HttpFault(412, FaultKind.CONFLICT, message);
-    }
-
-    private static List<ContentTag> parse(String header) {
-        List<ContentTag> tags = new ArrayList<>();
-        for (String part : header.split(",", -1)) {
-            String text = part.strip();
-            text = text.startsWith("W/") ? text.substring(2) : text;
-            if (text.length() < 2 || !text.startsWith("\"") || !text.endsWith("\"")) {
-                throw HttpFault.badRequest("an entity tag stands in quotes, as in the header ETag, not " + text);
-            }
-            ContentTag tag = parseOne(text.substring(1, text.length() - 1));
-            if (tag != null) {
-                tags.add(tag);
-            }
-        }
-        return tags;
-    }
-
     /** Returns the tag; null for a text that this server never gives. */
-    private static @Nullable ContentTag parseOne(String text) {
+    private static @Nullable ContentTag parse(String text) {
         int dash = text.indexOf('-');
         if (dash < 0) {
             return null;

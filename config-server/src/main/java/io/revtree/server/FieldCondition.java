@@ -7,6 +7,8 @@ import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.JsonPart;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -52,22 +54,22 @@ record FieldCondition(String field, String value) {
         if (changes == null) {
             return node -> false;
         }
-        MergePatch patch = MergePatch.of(json, changes);
+        JsonPart patch = JsonPart.parse("where", changes.toString(), Map.of());
         FieldDescriptor known = type.findFieldByName(changes.keySet().iterator().next());
         if (known.isRepeated() || known.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-            return node -> node.equals(patched(node, patch));
+            return node -> node.equals(patched(node, patch, json));
         }
-        Message wanted = patched(empty, patch);
+        Message wanted = patched(empty, patch, json);
         return node -> wanted != null
                 && node.hasField(known) == wanted.hasField(known)
                 && node.getField(known).equals(wanted.getField(known));
     }
 
     /** Returns a node with the value; null if the value does not fit the field. */
-    private static @Nullable Message patched(Message node, MergePatch patch) {
+    private static @Nullable Message patched(Message node, JsonPart patch, TreeJson json) {
         try {
-            return patch.apply(node);
-        } catch (HttpFault e) {
+            return json.codec().patch(node, patch);
+        } catch (InvalidJsonException e) {
             return null;
         }
     }

@@ -30,6 +30,7 @@ final class MergeResource {
     CommitOutcome make(Call call, String action) {
         String revision = call.parameters().required("rev");
         if (action.equals("restore")) {
+            Preconditions.refuse(call, "give base, the commit that was read; it does for path what require does");
             String path = call.parameters().required("path");
             String base = call.parameters().text("base");
             return base == null
@@ -37,6 +38,8 @@ final class MergeResource {
                     : committer.editSince(
                             call, base, transaction -> transaction.require(path).restore(path, revision));
         }
+        Preconditions.refuse(
+                call, "changes by others are merged, or are conflicts; POST /v1/commits has base and require");
         Function<Conflict, MergeChoice> decide = ConflictChoices.parse(
                         call.parameters().all("take"))
                 .in(tree.root().head());

@@ -47,13 +47,7 @@ final class MessageEdits {
             }
         }
         for (Condition condition : request.getRequireList()) {
-            String path = condition.getPath();
-            if (condition.getEtag().isEmpty()) {
-                all.add(transaction -> transaction.require(path));
-            } else {
-                int levels = replaced.contains(head.canonicalPath(path)) ? -1 : 0;
-                all.add(transaction -> ContentTag.require(transaction, '"' + condition.getEtag() + '"', path, levels));
-            }
+            all.add(Requirement.of(head.canonicalPath(condition.getPath()), condition.getEtag(), replaced));
         }
         for (TreeProtos.Edit edit : request.getEditsList()) {
             all.add(edit(edit, "edit " + (all.size() - request.getRequireCount() + 1)));

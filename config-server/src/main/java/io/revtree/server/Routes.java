@@ -1,5 +1,7 @@
 package io.revtree.server;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,12 @@ final class Routes {
 
     Set<String> names() {
         return names;
+    }
+
+    /** Returns the name or the revision behind a place in the path of a request, decoded; empty if there is none. */
+    static String name(Call call, String place) {
+        String rest = call.path().substring(place.length());
+        return rest.isEmpty() ? "" : URLDecoder.decode(rest.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** Returns whether a path is a place or below it. */

@@ -10,8 +10,6 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Conflict;
-import io.revtree.FaultKind;
-import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import java.io.IOException;
 import java.util.List;
@@ -60,19 +58,6 @@ final class TreeJson {
             }
         }
         return current;
-    }
-
-    /**
-     * Reads a message.
-     *
-     * @throws HttpFault if the text is not JSON of this type; its message names the place
-     */
-    Message read(String text, Descriptor type) {
-        try {
-            return codec.read(text, type);
-        } catch (InvalidJsonException e) {
-            throw new HttpFault(400, FaultKind.INVALID, "the body, " + e.getMessage(), e);
-        }
     }
 
     void node(JsonWriter out, Message message) throws IOException {

@@ -11,7 +11,9 @@ import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
 import io.revtree.PageRequest;
+import io.revtree.json.JsonPart;
 import io.revtree.server.TreeJson.PathType;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +69,7 @@ final class TreeResource {
         String commit = state.commit().id().toString();
         ContentTag tag = new ContentTag(depth, state.revision(path, depth));
         Reply reply;
-        if (tag.isIn(call.header("If-None-Match"))) {
+        if (Preconditions.isKnown(call, tag.toString())) {
             reply = Reply.empty(304);
         } else if (isContainer) {
             reply = list(state, place, depth, new PageRequest(after, limit, begins == null ? "" : begins));
@@ -117,8 +119,7 @@ final class TreeResource {
     }
 
     private Reply patch(Call call, String path) {
-        MergePatch patch = MergePatch.parse(tree.json(), call.body(MergePatch.TYPE));
-        return write(call, path, 0, transaction -> transaction.update(path, patch.apply(transaction.get(path))));
+        return write(call, path, 0, new Patch(path, body(call, Patch.TYPE), tree.json())::apply);
     }
 
     private Reply add(Call call, String path) {
@@ -148,7 +149,11 @@ final class TreeResource {
                     path,
                     inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
         }
-        return json.read(call.body(Reply.JSON), type.type());
+        return json.codec().read(body(call, Reply.JSON), type.type());
+    }
+
+    private static JsonPart body(Call call, String type) {
+        return JsonPart.parse("the body", call.body(type), Map.of());
     }
 
     /**
@@ -157,17 +162,14 @@ final class TreeResource {
      * @param levels the levels of children that the edit replaces or removes; -1 for all
      */
     private Reply write(Call call, String path, int levels, Consumer<ConfigTransaction> edit) {
-        String match = call.header("If-Match");
-        String noneMatch = call.header("If-None-Match");
-        if (noneMatch != null && !noneMatch.strip().equals("*")) {
-            throw HttpFault.badRequest("a write knows If-None-Match: * alone, which creates and never replaces");
-        }
-        if (match == null && noneMatch == null) {
+        Preconditions conditions = Preconditions.of(call);
+        EntityTags match = conditions.match();
+        if (conditions.isEmpty()) {
             return reply(call, path, committer.edit(call, edit));
         }
         try {
             return reply(call, path, committer.edit(call, transaction -> {
-                if (noneMatch != null) {
+                if (conditions.onlyCreates()) {
                     ContentTag.requireAbsent(transaction, path);
                 }
                 if (match != null) {
