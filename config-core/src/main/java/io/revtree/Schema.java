@@ -139,7 +139,7 @@ public final class Schema {
 
     /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
-     * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}).
+     * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
      *
      * @param newer the other version
      * @return the lines; empty if nothing changes
@@ -153,7 +153,8 @@ public final class Schema {
      * differ.
      *
      * @param older the schema of the tree
-     * @throws SchemaMismatchException if this schema contradicts the other one or lacks something, with a list of all
+     * @throws SchemaMismatchException if this schema contradicts the other one, gives one of its names another number,
+     *     or lacks something, with a list of all
      */
     public void checkReplaces(Schema older) {
         tree.checkReplaces(older.tree);

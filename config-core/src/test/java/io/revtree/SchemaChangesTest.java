@@ -2,6 +2,11 @@ package io.revtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.UnknownFieldSet;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests the human-readable description of the changes in a newer version of a schema. */
@@ -46,5 +51,75 @@ class SchemaChangesTest {
                         "~ message t.Limits: merges as ATOMIC; was FIELDS",
                         "~ field t.Root.past = 6: repeated t.Limits, REAL_TIME; was repeated t.Limits");
         assertThat(older.changesTo(older)).isEmpty();
+    }
+
+    private static Schema edited(Consumer<FileDescriptorProto.Builder> edit) {
+        FileDescriptorSet.Builder files = root("oneof target int32 vlan = 1", "enum.t.Mode mode = 2")
+                .enumeration("Mode", "OFF", "ON")
+                .schema()
+                .build()
+                .files()
+                .toBuilder();
+        edit.accept(files.getFileBuilder(0));
+        return Schema.of(files.build(), "t.Root");
+    }
+
+    private static List<String> changesBy(Consumer<FileDescriptorProto.Builder> edit) {
+        return edited(file -> {}).changesTo(edited(edit));
+    }
+
+    private static Schema withRule(int highest) {
+        UnknownFieldSet rule = UnknownFieldSet.newBuilder()
+                .addField(
+                        1159,
+                        UnknownFieldSet.Field.newBuilder().addVarint(highest).build())
+                .build();
+        return edited(file -> file.getMessageTypeBuilder(0)
+                .getFieldBuilder(0)
+                .getOptionsBuilder()
+                .setUnknownFields(rule));
+    }
+
+    @Test
+    void aChangedCustomOptionIsListed() {
+        assertThat(withRule(4094).changesTo(withRule(100)))
+                .containsExactly("~ field t.Root.vlan = 1: options [1159: 100]; were [1159: 4094]");
+    }
+
+    @Test
+    void optionsOfEveryKindOfDeclarationAreListed() {
+        assertThat(changesBy(file -> {
+                    file.getOptionsBuilder().setJavaPackage("com.example");
+                    file.getMessageTypeBuilder(0).getOptionsBuilder().setDeprecated(true);
+                    file.getMessageTypeBuilder(0).getFieldBuilder(0).setJsonName("vid");
+                    file.getMessageTypeBuilder(0)
+                            .getOneofDeclBuilder(0)
+                            .getOptionsBuilder()
+                            .setUnknownFields(UnknownFieldSet.newBuilder()
+                                    .addField(
+                                            1159,
+                                            UnknownFieldSet.Field.newBuilder()
+                                                    .addVarint(1)
+                                                    .build())
+                                    .build());
+                    file.getEnumTypeBuilder(0).getOptionsBuilder().setDeprecated(true);
+                    file.getEnumTypeBuilder(0)
+                            .getValueBuilder(1)
+                            .getOptionsBuilder()
+                            .setDeprecated(true);
+                }))
+                .containsExactlyInAnyOrder(
+                        "~ file t.proto: options [java_package: \"com.example\"]; were []",
+                        "~ message t.Root: options [deprecated: true]; were []",
+                        "~ field t.Root.vlan = 1: options [json_name: \"vid\"]; were []",
+                        "~ oneof t.Root.target: options [1159: 1]; were []",
+                        "~ enum t.Mode: options [deprecated: true]; were []",
+                        "~ enum value t.Mode.ON = 1: options [deprecated: true]; were []");
+    }
+
+    @Test
+    void aSchemaThatWouldBeStoredAnewNeverLooksUnchanged() {
+        assertThat(changesBy(file -> file.getMessageTypeBuilder(0).addReservedName("old")))
+                .containsExactly("~ file t.proto: changed in declarations that no stored value depends on");
     }
 }

@@ -72,6 +72,7 @@ public final class BranchMerge implements CommitAttempt {
             return new BranchUpdate.Change(head.tree());
         }
         if (commits.isFirstParentAncestor(ours, from)) {
+            repository.schemas().checkFastForward(ours.schema(), from.schema());
             return new BranchUpdate.FastForward(theirs, from);
         }
         checkCommonHistory(commits, cuts, ours);

@@ -81,7 +81,11 @@ public final class Schemas {
             throw new SchemaMismatchException(
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
-        return program.replaces(theirs) ? combine(program, stored.id(), theirs) : combine(theirs, head, program);
+        if (!program.replaces(theirs)) {
+            return combine(theirs, head, program);
+        }
+        program.checkKeepsNumbersOf(theirs);
+        return combine(program, stored.id(), theirs);
     }
 
     /** Returns a schema that also has the types for an Any of another one. */
@@ -141,15 +145,28 @@ public final class Schemas {
                     "the schemas of the two sides contradict each other: " + String.join("; ", differences));
         }
         if (their.replaces(mine)) {
+            their.checkKeepsNumbersOf(mine);
             return combine(their, other, mine);
         }
         if (mine.extendsOrEquals(their)) {
+            mine.checkKeepsNumbersOf(their);
             return combine(mine, one, their);
         }
         throw new SchemaMismatchException("each of the two schemas has what the other one lacks: ours "
                 + their.lacks(mine) + ", theirs " + mine.lacks(their)
                 + "; merge with a program whose schema has both, or store such a schema first, with revtree schema"
                 + " --schema FILE");
+    }
+
+    /**
+     * Checks that a fast-forward can take a branch from one schema to another.
+     *
+     * @throws SchemaMismatchException if a name moves to another number
+     */
+    public void checkFastForward(BlobId from, BlobId to) {
+        if (!from.equals(to)) {
+            read(to).checkKeepsNumbersOf(read(from));
+        }
     }
 
     /** Returns the schema that a commit links. It may not be in any store yet. */

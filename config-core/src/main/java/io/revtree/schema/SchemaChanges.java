@@ -2,13 +2,18 @@ package io.revtree.schema;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.MergePolicy;
 import io.revtree.wire.FieldRole;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +33,7 @@ final class SchemaChanges {
     private final Set<String> matchedBefore = new HashSet<>();
     private final Set<String> matchedAfter = new HashSet<>();
     private final List<String> lines = new ArrayList<>();
+    private final OptionChanges options = new OptionChanges(lines::add);
 
     private SchemaChanges(TreeSchema older, TreeSchema newer) {
         before = SchemaFiles.messages(older.files());
@@ -47,7 +53,34 @@ final class SchemaChanges {
         });
         changes.unmatched(changes.after, changes.matchedAfter, "+");
         changes.unmatched(changes.before, changes.matchedBefore, "-");
+        changes.files(older, newer);
         return changes.lines;
+    }
+
+    /** Lists changed options of files. If nothing at all was listed, it names the files that differ otherwise. */
+    private void files(TreeSchema older, TreeSchema newer) {
+        Map<String, FileDescriptorProto> were = new HashMap<>();
+        older.files().getFileList().forEach(file -> were.put(file.getName(), file));
+        List<String> others = new ArrayList<>();
+        for (FileDescriptorProto file : newer.files().getFileList()) {
+            FileDescriptorProto was = were.get(file.getName());
+            if (was != null) {
+                options.compare("file " + file.getName(), was.getOptions(), file.getOptions());
+            }
+            if (was == null) {
+                others.add("+ file " + file.getName());
+            } else if (!Arrays.equals(canonical(was), canonical(file))) {
+                others.add(
+                        "~ file %s: changed in declarations that no stored value depends on".formatted(file.getName()));
+            }
+        }
+        if (lines.isEmpty()) {
+            lines.addAll(others);
+        }
+    }
+
+    private static byte[] canonical(FileDescriptorProto file) {
+        return TreeSchema.canonical(FileDescriptorSet.newBuilder().addFile(file).build());
     }
 
     private void unmatched(Map<String, DescriptorProto> all, Set<String> matched, String sign) {
@@ -71,6 +104,18 @@ final class SchemaChanges {
         String merge = merge(newer, after);
         if (!merge.equals(merge(older, before))) {
             lines.add("~ message %s: merges as %s; was %s".formatted(newer.getFullName(), merge, merge(older, before)));
+        }
+        options.compare(
+                "message " + newer.getFullName(),
+                older.toProto().getOptions(),
+                newer.toProto().getOptions());
+        for (OneofDescriptor oneof : newer.getRealOneofs()) {
+            older.getRealOneofs().stream()
+                    .filter(was -> was.getName().equals(oneof.getName()))
+                    .forEach(was -> options.compare(
+                            "oneof " + oneof.getFullName(),
+                            was.toProto().getOptions(),
+                            oneof.toProto().getOptions()));
         }
         for (FieldDescriptor field : newer.getFields()) {
             FieldDescriptor was = older.findFieldByNumber(field.getNumber());
@@ -101,6 +146,11 @@ final class SchemaChanges {
         if (!shape(was, before).equals(shape(now, after))) {
             lines.add("~ %s; was %s".formatted(described, old.substring(old.indexOf(": ") + 2)));
         }
+        FieldDescriptorProto declared = proto(was, before);
+        FieldDescriptorProto declaredNow = proto(now, after);
+        if (declared != null && declaredNow != null) {
+            options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow);
+        }
         if (was.getJavaType() != now.getJavaType()) {
             return;
         }
@@ -115,19 +165,35 @@ final class SchemaChanges {
         if (!compared.add("%s %s".formatted(older.getFullName(), newer.getFullName()))) {
             return;
         }
+        options.compare(
+                "enum " + newer.getFullName(),
+                older.toProto().getOptions(),
+                newer.toProto().getOptions());
         for (EnumValueDescriptor value : newer.getValues()) {
-            EnumValueDescriptor was = older.findValueByNumber(value.getNumber());
-            if (was == null) {
+            EnumValueDescriptor named = withNameAndNumberOf(value, older);
+            EnumValueDescriptor was = named != null ? named : older.findValueByNumber(value.getNumber());
+            if (was == null || (named == null && withNameAndNumberOf(was, newer) != null)) {
                 lines.add("+ enum value " + described(value));
-            } else if (!was.getName().equals(value.getName()) && newer.findValueByName(was.getName()) == null) {
+                continue;
+            }
+            if (named == null) {
                 lines.add("~ enum value %s: is now called %s".formatted(described(was), value.getName()));
             }
+            options.compare(
+                    "enum value " + described(value),
+                    was.toProto().getOptions(),
+                    value.toProto().getOptions());
         }
         for (EnumValueDescriptor value : older.getValues()) {
             if (newer.findValueByNumber(value.getNumber()) == null) {
                 lines.add("- enum value " + described(value));
             }
         }
+    }
+
+    private static @Nullable EnumValueDescriptor withNameAndNumberOf(EnumValueDescriptor value, EnumDescriptor type) {
+        EnumValueDescriptor named = type.findValueByName(value.getName());
+        return named != null && named.getNumber() == value.getNumber() ? named : null;
     }
 
     private static String described(EnumValueDescriptor value) {

@@ -169,7 +169,8 @@ public final class TreeSchema {
     /**
      * Checks that this schema can replace another one in a tree. Names may differ.
      *
-     * @throws SchemaMismatchException if it contradicts the other one or lacks something, with a list of all
+     * @throws SchemaMismatchException if it contradicts the other one, moves a name to another number or lacks
+     *     something, with a list of all
      */
     public void checkReplaces(TreeSchema older) {
         List<String> differences = differences(older, this);
@@ -177,9 +178,24 @@ public final class TreeSchema {
             throw new SchemaMismatchException(
                     "the new schema contradicts that of the tree: " + String.join("; ", differences));
         }
+        checkKeepsNumbersOf(older);
         if (!extendsOrEquals(older)) {
             throw new SchemaMismatchException("the new schema lacks what that of the tree has: " + lacks(older)
                     + "; add it, since a tree keeps all that it ever had");
+        }
+    }
+
+    /**
+     * Checks that each name of an older schema's fields and enum values has the same number here, or is gone.
+     *
+     * @throws SchemaMismatchException if a name has moved, with a list of all
+     */
+    public void checkKeepsNumbersOf(TreeSchema older) {
+        List<String> moved = MovedNames.between(older, this);
+        if (!moved.isEmpty()) {
+            throw new SchemaMismatchException(
+                    "stored values would get another meaning: " + SchemaProblems.firstOf(moved)
+                            + "; keep the numbers and give new names new numbers, or free a name first by a version that renames it");
         }
     }
 
