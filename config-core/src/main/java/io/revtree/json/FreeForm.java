@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreeForm {
 
-    /** The largest number up to which a double holds every whole number. */
-    private static final long WHOLE_MAX = 1L << 53;
-
     /** More than protobuf reads; each level takes two messages or three. */
     private static final int DEPTH_MAX = 50;
 
@@ -64,21 +61,13 @@ final class FreeForm {
     private static @Nullable JsonElement plain(Value value) {
         return switch (value.getKindCase()) {
             case NULL_VALUE -> value.getNullValueValue() == 0 ? JsonNull.INSTANCE : null;
-            case NUMBER_VALUE -> Double.isFinite(value.getNumberValue()) ? number(value.getNumberValue()) : null;
+            case NUMBER_VALUE -> Double.isFinite(value.getNumberValue()) ? FreeNumber.json(value.getNumberValue()) : null;
             case STRING_VALUE -> new JsonPrimitive(value.getStringValue());
             case BOOL_VALUE -> new JsonPrimitive(value.getBoolValue());
             case STRUCT_VALUE -> json(value.getStructValue());
             case LIST_VALUE -> json(value.getListValue());
             case KIND_NOT_SET -> null;
         };
-    }
-
-    /** Returns a whole number without a fraction: it is a port or a count, which many readers refuse as 8080.0. */
-    private static JsonPrimitive number(double number) {
-        long whole = (long) number;
-        boolean isExact = Math.abs(whole) <= WHOLE_MAX
-                && Double.doubleToLongBits((double) whole) == Double.doubleToLongBits(number); // -0.0 is not 0
-        return isExact ? new JsonPrimitive(whole) : new JsonPrimitive(number);
     }
 
     static Struct struct(JsonElement json) {
@@ -151,11 +140,7 @@ final class FreeForm {
         if (!primitive.isNumber()) {
             return value.setStringValue(Scalars.string(json)).build();
         }
-        double number = Scalars.number(json, false);
-        if (!Double.isFinite(number)) {
-            throw new UnfitJsonException(json, "is not a number that free JSON can hold");
-        }
-        return value.setNumberValue(number).build();
+        return value.setNumberValue(FreeNumber.value(json)).build();
     }
 
     private static <M extends Message> @Nullable M opaque(JsonElement json, M type, Parser<M> parser) {

@@ -3,7 +3,6 @@ package io.revtree.json;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -13,7 +12,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -60,13 +59,14 @@ final class MessageReader {
             merge(opaque, "the bytes are not those of " + type.getFullName(), message);
         } else if (wellKnown != null) {
             merge(wellKnown.bytes(json), TOO_DEEP, message);
+            refuseMembersThatStandTwice(json);
         } else if (JsonTypes.isAny(type)) {
             merge(any(json).toByteString(), TOO_DEEP, message);
         } else if (JsonTypes.isWrapper(type)) {
             FieldDescriptor value = type.findFieldByName("value");
             message.setField(value, Scalars.value(value, json));
         } else {
-            JsonObject object = message(json);
+            JsonObject object = members(json);
             mergeFields(object, message);
             if (whole) {
                 refuseMissing(object, message);
@@ -98,11 +98,19 @@ final class MessageReader {
         throw new UnfitJsonException(json, "stands where an object belongs");
     }
 
-    /** Returns the object of a message, in which no member may stand twice. In a map and in free JSON, the last one counts. */
-    private JsonObject message(JsonElement json) {
+    /** Returns an object in which no member stands twice. */
+    private JsonObject members(JsonElement json) {
         JsonObject object = object(json);
         source.refuseMemberThatStandsTwice(object);
         return object;
+    }
+
+    private void refuseMembersThatStandTwice(JsonElement freeJson) {
+        if (freeJson instanceof JsonObject) {
+            members(freeJson).asMap().values().forEach(this::refuseMembersThatStandTwice);
+        } else if (freeJson instanceof JsonArray array) {
+            array.forEach(this::refuseMembersThatStandTwice);
+        }
     }
 
     static JsonArray array(JsonElement json) {
@@ -168,7 +176,7 @@ final class MessageReader {
             return;
         }
         if (field.isMapField()) {
-            mergeMap(field, object(json), message);
+            mergeMap(field, members(json), message);
         } else if (field.isRepeated()) {
             for (JsonElement element : array(json)) {
                 try {
@@ -190,19 +198,22 @@ final class MessageReader {
     private void mergeMap(FieldDescriptor map, JsonObject object, Message.Builder message) {
         FieldDescriptor key = map.getMessageType().findFieldByName("key");
         FieldDescriptor value = map.getMessageType().findFieldByName("value");
-        // A key can be spelled in two ways: of 1 and 1.0 the last one counts.
-        Map<Object, Message> entries = new LinkedHashMap<>();
+        // A key can be spelled in two ways, such as 1 and 1.0.
+        Map<Object, String> spellings = new HashMap<>();
         for (Map.Entry<String, JsonElement> member : object.entrySet()) {
             try {
                 Message.Builder entry = message.newBuilderForField(map);
-                entry.setField(key, Scalars.value(key, new JsonPrimitive(member.getKey())));
+                entry.setField(key, Scalars.value(key, source.key(object, member.getKey())));
+                String other = spellings.put(entry.getField(key), member.getKey());
+                if (other != null) {
+                    throw new UnfitJsonException("is the same key as \"" + other + "\"; give each key once");
+                }
                 entry.setField(value, element(value, member.getValue(), entry));
-                entries.put(entry.getField(key), entry.buildPartial());
+                message.addRepeatedField(map, entry.buildPartial());
             } catch (UnfitJsonException e) {
                 throw e.in(member.getKey());
             }
         }
-        entries.values().forEach(entry -> message.addRepeatedField(map, entry));
     }
 
     private static boolean isNull(FieldDescriptor field, JsonElement json) {
@@ -227,7 +238,7 @@ final class MessageReader {
 
     /** Returns the Any of an object. If it has bytes beside fields, the bytes count as long as the fields say the same. */
     private Any any(JsonElement json) {
-        JsonObject object = message(json);
+        JsonObject object = members(json);
         if (object.size() == 0) {
             return Any.getDefaultInstance();
         }

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** Converts numbers, strings, bytes and enums to protobuf's JSON mapping, and back from all its spellings. */
 final class Scalars {
 
+    /** Longer numbers are refused, because the time to convert them grows with the square of their length. */
+    static final int DIGITS_MAX = 1000;
+
     private static final BigInteger UINT64_MAX =
             BigInteger.ONE.shiftLeft(Long.SIZE).subtract(BigInteger.ONE);
-    private static final int DIGITS_MAX = 1000;
     private static final String DOUBLE = "double";
     private static final String FLOAT = "float";
 
@@ -153,7 +155,7 @@ final class Scalars {
         return bytes == null ? null : bytes.asReadOnlyByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    static double number(JsonElement given, boolean isFloat) {
+    private static double number(JsonElement given, boolean isFloat) {
         JsonElement json = UntypedScalar.typed(given);
         String text = text(json);
         try {
@@ -162,13 +164,18 @@ final class Scalars {
             // Java also accepts 1d and 0x1p3, but a user who writes 1d means a day.
             boolean isNumber =
                     Double.isFinite(kept) && text.chars().noneMatch(c -> Character.isLetter(c) && c != 'e' && c != 'E');
-            if (isNumber || text.endsWith("NaN") || text.endsWith("Infinity")) {
+            if ((isNumber && !isUnderflow(text, kept)) || text.endsWith("NaN") || text.endsWith("Infinity")) {
                 return kept;
             }
         } catch (NumberFormatException e) {
             // refused below
         }
         throw new UnfitJsonException(json, "is not a number that a " + (isFloat ? FLOAT : DOUBLE) + " can hold");
+    }
+
+    /** Returns whether a number has become zero though its text is not. */
+    static boolean isUnderflow(String text, double number) {
+        return number == 0 && text.chars().takeWhile(c -> c != 'e' && c != 'E').anyMatch(c -> c >= '1' && c <= '9');
     }
 
     private static boolean bool(JsonElement json) {

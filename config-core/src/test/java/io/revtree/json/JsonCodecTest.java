@@ -349,22 +349,19 @@ class JsonCodecTest {
     }
 
     @Test
-    void ofAKeyThatStandsTwiceInAMapOrInFreeJsonTheLastOneCountsAsForProtobuf() throws InvalidProtocolBufferException {
-        for (String json :
-                List.of("{\"by_fixed32\": {\"1\": 5, \"1\": 6}}", "{\"by_fixed32\": {\"1\": 5, \"1.0\": 6}}")) {
-            Everything.Builder expected = Everything.newBuilder();
-            JsonFormat.parser().merge(json, expected);
-            assertThat(expected.getByFixed32Map()).containsExactly(Map.entry(1, 6.0));
-            assertThat(CODEC.read(json, Everything.getDescriptor()).toByteString())
-                    .isEqualTo(expected.build().toByteString());
+    void aKeyThatStandsTwiceInAMapOrInFreeJsonIsRefused() {
+        Everything every = Everything.getDefaultInstance();
+        assertRefused(every, "{\"labels\": {\"a\": \"x\",\n\"a\": \"y\"}}", "line 2: \"a\" stands twice");
+        for (String one : List.of("1.0", "01", "+1", "1e0")) {
+            assertRefused(
+                    every,
+                    "{\"by_fixed32\": {\"1\": 5,\n\"" + one + "\": 6}}",
+                    "line 2, $.by_fixed32." + one,
+                    "is the same key as \"1\"; give each key once");
         }
-        Value last = Value.newBuilder().setNumberValue(2).build();
-        assertThat(CODEC.read("{\"struct\": {\"a\": 1, \"a\": 2}}", WellKnown.getDescriptor())
-                        .toByteString())
-                .isEqualTo(WellKnown.newBuilder()
-                        .setStruct(Struct.newBuilder().putFields("a", last))
-                        .build()
-                        .toByteString());
+        WellKnown known = WellKnown.getDefaultInstance();
+        assertRefused(known, "{\"struct\": {\"a\": 1, \"a\": 2}}", "\"a\" stands twice");
+        assertRefused(known, "{\"value\": [{\"b\": {\"a\": 1, \"a\": 2}}]}", "\"a\" stands twice");
     }
 
     @Test
