@@ -8,21 +8,25 @@ import java.math.BigInteger;
 import java.util.regex.Pattern;
 
 /**
- * A YAML scalar without quotes. In a text field it is the text as it was written. Elsewhere it is what both YAML 1.1 and 1.2 say that it
+ * A YAML scalar without quotes, or with the tag of a number or a bool. In a text field it is the text as it was written. Elsewhere it is what both YAML 1.1 and 1.2 say that it
  * is; where they differ, as for {@code 0777} and {@code yes}, it is refused.
  */
 final class YamlScalar extends UntypedScalar {
 
     private static final long serialVersionUID = 1L;
 
-    private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\.\\d+|\\d+(\\.\\d*)?)([eE][-+]?\\d+)?");
+    // The patterns never step back, so that the time to match them is proportional to the length of a scalar.
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\.\\d++|\\d++(\\.\\d*+)?)([eE][-+]?\\d++)?");
     private static final Pattern HEXADECIMAL = Pattern.compile("0x[\\da-fA-F]{1,16}");
+    private static final Pattern FRACTION = Pattern.compile("[.eE]");
 
-    /** Scalars that are a bool or a number only in YAML 1.1, or whose numeric value differs between 1.1 and 1.2. */
-    private static final Pattern AMBIGUOUS = Pattern.compile("(?i:yes|no|on|off)"
-            + "|[-+]?0[\\d_]+|0o[0-7]+|[-+]?0b[01_]+"
-            + "|[-+]?\\d[\\d_]*_[\\d_]*(\\.[\\d_]*)?"
-            + "|[-+]?[1-9][\\d_]*(:[0-5]?\\d)+(\\.[\\d_]*)?");
+    /** Scalars that are a bool only in YAML 1.1. */
+    private static final Pattern AMBIGUOUS_BOOL = Pattern.compile("(?i:yes|no|on|off)");
+
+    /** Scalars that are a number only in one of YAML 1.1 and 1.2, or whose value differs between the two. */
+    private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("[-+]?0[\\d_]++|0o[0-7]++|[-+]?0b[01_]++"
+            + "|[-+]?\\d++_[\\d_]*+(\\.[\\d_]*+)?"
+            + "|[-+]?[1-9][\\d_]*+(?::[0-5]?\\d)++(\\.[\\d_]*+)?");
 
     private final String text;
 
@@ -43,16 +47,40 @@ final class YamlScalar extends UntypedScalar {
         };
     }
 
+    /** Returns whether YAML 1.1 and 1.2 disagree on the scalar. */
+    boolean isAmbiguous() {
+        return matches(AMBIGUOUS_BOOL) || matches(AMBIGUOUS_NUMBER);
+    }
+
+    /** Returns whether the scalar is a bool in some version of YAML. */
+    boolean canBeBool() {
+        return isAmbiguous() ? matches(AMBIGUOUS_BOOL) : typed() instanceof JsonPrimitive value && value.isBoolean();
+    }
+
+    /** Returns whether the scalar is a number in some version of YAML. */
+    boolean canBeNumber() {
+        return isAmbiguous() ? matches(AMBIGUOUS_NUMBER) : typed() instanceof JsonPrimitive value && value.isNumber();
+    }
+
+    /** Returns whether the scalar is a whole number in some version of YAML. */
+    boolean canBeWhole() {
+        return matches(HEXADECIMAL) || (canBeNumber() && !FRACTION.matcher(text).find());
+    }
+
+    private boolean matches(Pattern pattern) {
+        return pattern.matcher(text).matches();
+    }
+
     @Override
     public JsonElement typed() {
-        if (AMBIGUOUS.matcher(text).matches()) {
+        if (isAmbiguous()) {
             throw new IllegalArgumentException("means one thing in YAML 1.1 and another in 1.2; write true, false or a"
                     + " plain number, or put a text into quotes");
         }
-        if (DECIMAL.matcher(text).matches()) {
+        if (matches(DECIMAL)) {
             return new JsonPrimitive(this);
         }
-        if (HEXADECIMAL.matcher(text).matches()) {
+        if (matches(HEXADECIMAL)) {
             return new JsonPrimitive(new BigInteger(text.substring(2), 16));
         }
         return switch (text) {

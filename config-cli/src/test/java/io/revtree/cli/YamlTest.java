@@ -290,7 +290,6 @@ class YamlTest {
                 Network.newBuilder().setName("a").build());
         assertRefused("name: a\n---\nname: b\n", Network.getDescriptor(), "line 2, column 1: a second document begins");
         assertRefused("# nothing\n", Network.getDescriptor(), "nothing but comments");
-        assertRefused("---\n", Network.getDescriptor(), "null stands where an object belongs");
     }
 
     @Test

@@ -61,7 +61,8 @@ final class FreeForm {
     private static @Nullable JsonElement plain(Value value) {
         return switch (value.getKindCase()) {
             case NULL_VALUE -> value.getNullValueValue() == 0 ? JsonNull.INSTANCE : null;
-            case NUMBER_VALUE -> Double.isFinite(value.getNumberValue()) ? FreeNumber.json(value.getNumberValue()) : null;
+            case NUMBER_VALUE ->
+                Double.isFinite(value.getNumberValue()) ? FreeNumber.json(value.getNumberValue()) : null;
             case STRING_VALUE -> new JsonPrimitive(value.getStringValue());
             case BOOL_VALUE -> new JsonPrimitive(value.getBoolValue());
             case STRUCT_VALUE -> json(value.getStructValue());

@@ -63,8 +63,7 @@ final class FreeNumber {
     private static boolean isShortest(BigDecimal written, BigDecimal held) {
         int digits = written.precision();
         return rounded(held, digits).compareTo(written) == 0
-                && (digits == 1
-                        || rounded(held, digits - 1).doubleValue() != held.doubleValue());
+                && (digits == 1 || rounded(held, digits - 1).doubleValue() != held.doubleValue());
     }
 
     private static BigDecimal rounded(BigDecimal number, int digits) {

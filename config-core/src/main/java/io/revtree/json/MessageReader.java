@@ -124,7 +124,8 @@ final class MessageReader {
         Set<FieldDescriptor> set =
                 object.has(MessageWriter.UNKNOWN) ? mergeUnknown(object.get(MessageWriter.UNKNOWN), message) : Set.of();
         for (Map.Entry<String, JsonElement> member : object.entrySet()) {
-            if (!member.getKey().equals(MessageWriter.UNKNOWN)) {
+            if (!member.getKey().equals(MessageWriter.UNKNOWN)
+                    && !holdsAnchorsAlone(member.getKey(), object, message.getDescriptorForType())) {
                 try {
                     FieldDescriptor field = field(member.getKey(), object, message.getDescriptorForType());
                     if (set.contains(field) && !field.isMapField()) {
@@ -136,6 +137,13 @@ final class MessageReader {
                 }
             }
         }
+    }
+
+    /** Returns whether a member is only a place for anchors, with a name as in the files of Docker Compose or GitLab. */
+    private boolean holdsAnchorsAlone(String name, JsonObject object, Descriptor type) {
+        return (name.startsWith("x-") || name.startsWith("."))
+                && types.field(type, name) == null
+                && source.definesAnchor(object, name);
     }
 
     /** Takes over encoded fields, and returns those that the schema has after all: it can have grown since they were written. */
@@ -159,7 +167,8 @@ final class MessageReader {
         FieldDescriptor field = types.field(type, name);
         if (field == null) {
             throw new UnfitJsonException(type.getFullName() + " has no field " + name + "; it has "
-                    + type.getFields().stream().map(FieldDescriptor::getName).collect(Collectors.joining(", ")));
+                    + type.getFields().stream().map(FieldDescriptor::getName).collect(Collectors.joining(", "))
+                    + (source.definesAnchor(object, name) ? "; if it only holds anchors, name it x-" + name : ""));
         }
         if (!name.equals(field.getName()) && object.has(field.getName())) {
             throw givenTwice(field);
