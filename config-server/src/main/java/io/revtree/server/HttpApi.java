@@ -148,8 +148,10 @@ final class HttpApi extends Handler.Abstract {
                 probe.receive(() -> answer(probe, path, response, callback));
                 return true;
             }
-            if (PageResource.has(path) && READS.contains(request.getMethod())) {
-                send(PageResource.reply(path), request, response, callback);
+            boolean isMistyped =
+                    PageResource.isForBrowser(request) && routes.of(path).equals(Routes.OTHER);
+            if ((PageResource.has(path) || isMistyped) && READS.contains(request.getMethod())) {
+                send(PageResource.reply(request), request, response, callback);
                 return true;
             }
             if (path.equals(LoginResource.CODE_PATH)) {

@@ -19,14 +19,14 @@ final class LoginResource {
         this.sessions = sessions;
     }
 
-    /** Takes the code in a URL, and sends the browser to the page. */
+    /** Takes the code in a URL, and sends the browser to the page: by a relative URL, since a proxy may add a prefix. */
     Reply redeem(Request request, Response response) {
         Parameters parameters = Parameters.parse(request.getHttpURI().getQuery());
         Caller caller = sessions.redeem(parameters.required("code"));
         if (caller == null) {
             String accepted = request.getHeaders().get("Accept");
             if (accepted != null && accepted.contains("text/html")) {
-                return Reply.empty(303).with("Location", "/?used"); // a person, who may be logged in already
+                return Reply.empty(303).with("Location", "./?used"); // a person, who may be logged in already
             }
             throw new HttpFault(
                     401,
@@ -34,7 +34,7 @@ final class LoginResource {
                     "this link has been used; start revtree serve again for a new one, or log in with a token");
         }
         begin(caller, request, response);
-        return Reply.empty(303).with("Location", "/");
+        return Reply.empty(303).with("Location", "./");
     }
 
     /** Begins a session for a caller who sent a token, or ends the session of a browser. */
