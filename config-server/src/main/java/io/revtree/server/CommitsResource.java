@@ -97,6 +97,7 @@ final class CommitsResource {
         if (base != null) {
             return committer.editSince(call, base, all);
         }
+        ConflictParameters.of(call).refuseWithoutBase();
         return committer.edit(call, transaction -> {
             edits.forEach(edit -> edit.requireReplaced(transaction));
             all.accept(transaction);

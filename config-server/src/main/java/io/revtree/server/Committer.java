@@ -5,6 +5,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigTransaction;
+import io.revtree.Conflict;
 import io.revtree.MergeConflictException;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -81,14 +82,22 @@ final class Committer {
      * Edits an earlier state, and merges the edits with everything since.
      *
      * @param base the commit that the client had read
-     * @throws MergeConflictException if others changed the same place since
+     * @throws MergeConflictException if others changed the same place since, and the call does not decide that
      */
     CommitOutcome editSince(Call call, String base, Consumer<ConfigTransaction> edits) {
         ConfigBranch branch = tree.branch(call);
+        ConflictParameters choices = ConflictParameters.of(call);
         boolean isDryRun = isDryRun(call);
         try (ConfigTransaction transaction = branch.begin(base)) {
             edits.accept(transaction);
-            return end(transaction, isDryRun);
+            List<Conflict> undecided = choices.rebase(transaction, branch);
+            if (undecided.isEmpty()) {
+                return end(transaction, isDryRun);
+            }
+            if (isDryRun) {
+                return previewed(new ConfigPreview(transaction.preview().changes(), undecided));
+            }
+            throw new MergeConflictException(undecided);
         }
     }
 

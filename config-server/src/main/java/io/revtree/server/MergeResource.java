@@ -29,20 +29,15 @@ final class MergeResource {
     /** Makes the commit that the parameters describe. */
     CommitOutcome make(Call call, String action) {
         String revision = call.parameters().required("rev");
+        ConflictParameters choices = ConflictParameters.of(call);
         if (action.equals("restore")) {
             Preconditions.refuse(call, "give base, the commit that was read; it does for path what require does");
-            String path = call.parameters().required("path");
-            String base = call.parameters().text("base");
-            return base == null
-                    ? committer.edit(call, transaction -> transaction.restore(path, revision))
-                    : committer.editSince(
-                            call, base, transaction -> transaction.require(path).restore(path, revision));
+            return restore(call, revision, choices);
         }
         Preconditions.refuse(
                 call, "changes by others are merged, or are conflicts; POST /v1/commits has base and require");
-        Function<Conflict, MergeChoice> decide = ConflictChoices.parse(
-                        call.parameters().all("take"))
-                .in(tree.root().head());
+        Function<Conflict, MergeChoice> decide = choices.limit(
+                ConflictChoices.parse(choices.take()).in(tree.root().head()), tree.root(), tree.branch(call));
         return switch (action) {
             case "merge" ->
                 committer.make(
@@ -60,5 +55,19 @@ final class MergeResource {
                         branch -> branch.cherryPick(revision, decide),
                         branch -> branch.previewCherryPick(revision, decide));
         };
+    }
+
+    private CommitOutcome restore(Call call, String revision, ConflictParameters choices) {
+        String path = call.parameters().required("path");
+        String base = call.parameters().text("base");
+        if (base == null) {
+            choices.refuseWithoutBase();
+            return committer.edit(call, transaction -> transaction.restore(path, revision));
+        }
+        // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
+        return committer.editSince(
+                call,
+                base,
+                transaction -> (choices.isGiven() ? transaction : transaction.require(path)).restore(path, revision));
     }
 }
