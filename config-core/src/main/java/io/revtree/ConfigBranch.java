@@ -147,7 +147,12 @@ public class ConfigBranch extends TreeEditor {
                     + "; begin at a commit in its log, or merge the revision first");
         }
         return new ConfigTransaction(
-                repository, branch, new ConfigTransaction.Base(base, repository.tree(base)), place, options);
+                repository,
+                branch,
+                new ConfigTransaction.Base(
+                        base, repository.ancestor(base, knownHead().tree())),
+                place,
+                options);
     }
 
     private boolean descendsFrom(BranchHead head, CommitObject base) {
@@ -355,11 +360,17 @@ public class ConfigBranch extends TreeEditor {
         checkOpen();
         ConfigPath place = absolute(path);
         CommitObject from = repository.find(revision);
+        BranchHead head = knownHead();
         return repository.reading(
                 from,
                 () -> commit(
                         "restore " + place + " from " + revision,
-                        RestoreEdit.of(repository, place, from, knownHead().commit())));
+                        RestoreEdit.of(
+                                repository,
+                                place,
+                                from,
+                                head.commit(),
+                                head.tree().context())));
     }
 
     /**
@@ -590,7 +601,7 @@ public class ConfigBranch extends TreeEditor {
                 ? HookedAttempt.preview(branch, head, update)
                 : update.tree().seal();
         return new ConfigPreview(
-                new ConfigDiff(head.tree(), next).changes(), ThreeWayMerge.inPathOrder(left, head.tree()));
+                new ConfigDiff(head.tree().in(next.context()), next).changes(), ThreeWayMerge.inPathOrder(left, next));
     }
 
     /** Returns a function of the user with the limits of one that a commit waits for. */

@@ -5,6 +5,7 @@ import io.revtree.json.JsonCodec;
 import io.revtree.schema.NodeType;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
 import io.revtree.tree.TreeDiff;
 import io.revtree.watch.PatternTrie;
 import java.util.ArrayList;
@@ -26,8 +27,9 @@ public final class ConfigDiff {
     private final Tree to;
 
     ConfigDiff(Tree from, Tree to) {
-        this.from = from;
-        this.to = to;
+        TreeContext common = TreeDiff.commonContext(from, to);
+        this.from = from.in(common);
+        this.to = to.in(common);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.revtree;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.collect.GarbageCollector;
 import io.revtree.collect.Pruner;
@@ -80,7 +81,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
-     * Opens the existing tree of a store by the schema that is stored with it, without generated classes.
+     * Opens the existing tree of a store without generated classes. Each commit is read by the schema that is stored
+     * with it, so the root follows upgrades of the schema. Take descriptors from the messages that it returns.
      *
      * @param store the store, which stays open when this root is closed
      * @return the tree, on its main branch
@@ -290,10 +292,25 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param to the revision that counts as the new state
      * @return the differences, computed when they are asked for
      * @throws RevisionNotFoundException if one of them does not exist
+     * @throws SchemaMismatchException if this root was opened without a schema, and those of the two revisions
+     *     contradict each other
      */
     public ConfigDiff diff(String from, String to) {
         Repository repository = repository();
         return new ConfigDiff(repository.tree(repository.find(from)), repository.tree(repository.find(to)));
+    }
+
+    /**
+     * Returns the schema that belongs to a message of this tree, such as one of an event or a conflict. It has the types
+     * that an Any in the message can hold. A root that was opened without a schema reads each commit by the schema that
+     * is stored with it, so its messages can belong to several schemas.
+     *
+     * @param type the type of the message
+     * @return the schema that the message was read with; for any other type, the schema that the next commit stores
+     */
+    public Schema schemaOf(Descriptor type) {
+        return Schema.ofStored(
+                repository().schemas().declaring(type, knownHead().commit().schema()));
     }
 
     /**

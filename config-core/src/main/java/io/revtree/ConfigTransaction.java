@@ -178,7 +178,10 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
         repository.reading(from, () -> {
-            make(new EditDescription("restore", at), RestoreEdit.of(repository, at, from, base().commit()));
+            make(
+                    new EditDescription("restore", at),
+                    RestoreEdit.of(
+                            repository, at, from, base().commit(), base().tree().context()));
             return at;
         });
     }
@@ -294,7 +297,7 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
             throw new RevisionNotFoundException(revision + " is not a commit of branch '" + branch.name()
                     + "' after the one that this transaction began with");
         }
-        Tree next = repository.tree(commit);
+        Tree next = repository.ancestor(commit, branch.head().tree());
         Tree edited = tree().seal();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             List<Conflict> changed = changedConditions(next, began, edited);

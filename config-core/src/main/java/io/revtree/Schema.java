@@ -10,6 +10,7 @@ import io.revtree.wire.FieldRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shape of a tree: the type of its root, the fields that are nodes of their own, and their keys. Immutable.
@@ -25,9 +26,11 @@ public final class Schema {
 
     private final TreeSchema tree;
     private final Declarations declarations;
-    private final FileDescriptorSet further;
 
-    private Schema(TreeSchema tree, Declarations declarations, FileDescriptorSet further) {
+    /** The files with more types for an Any; null for a stored schema, which has them among its own. */
+    private final @Nullable FileDescriptorSet further;
+
+    private Schema(TreeSchema tree, Declarations declarations, @Nullable FileDescriptorSet further) {
         this.tree = tree;
         this.declarations = declarations;
         this.further = further;
@@ -35,7 +38,7 @@ public final class Schema {
 
     /** Returns a schema that was read from a store. */
     static Schema ofStored(TreeSchema stored) {
-        return new Schema(stored, Declarations.NONE, stored.files());
+        return new Schema(stored, Declarations.NONE, null);
     }
 
     /**
@@ -169,7 +172,7 @@ public final class Schema {
             throw new SchemaMismatchException("the schema is of " + this + ", the message of "
                     + prototype.getDescriptorForType().getFullName() + "; give a message of the schema's type");
         }
-        return of(prototype, declarations, further);
+        return of(prototype, declarations, further == null ? tree.files() : further);
     }
 
     /** Returns the compiled schema. */

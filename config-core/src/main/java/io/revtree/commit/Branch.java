@@ -9,6 +9,8 @@ import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,7 @@ public final class Branch {
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
         this.headReader = new HeadReader(repository, name);
-        this.drafter = new Drafter(repository);
+        this.drafter = new Drafter(repository, this::head);
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
         this.publisher = new Publisher(repository, name, headReader, groupCommit, listeners);
@@ -86,6 +88,11 @@ public final class Branch {
     /** Returns the newest head that this process knows, without asking the store. */
     public BranchHead head() {
         return groupCommit.head();
+    }
+
+    /** Returns the tree of a head, which may be that of a draft, with the types of a context. */
+    Tree treeOf(BranchHead head, TreeContext context) {
+        return head.tree().in(context, head().tree());
     }
 
     /** Returns the commits that drafts may be based on and that are not in the store yet. */

@@ -85,11 +85,12 @@ public final class BranchMerge implements CommitAttempt {
         if (bases.get(0).id().equals(from.id())) {
             return new BranchUpdate.Change(head.tree());
         }
-        repository.schemas().merged(ours.schema(), from.schema()); // refuses contradicting schemas early
-        List<Tree> baseTrees = bases.stream().map(repository::tree).toList();
+        Tree ourTree = into.treeOf(head, repository.context(repository.schemas().merged(ours.schema(), from.schema())));
+        List<Tree> baseTrees =
+                bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();
         MergePolicy policy = repository.settings().mergePolicy();
         return new BranchUpdate.Merge(
-                ThreeWayMerge.of(baseTrees, head.tree(), theirs, policy, decide)
+                ThreeWayMerge.of(baseTrees, ourTree, theirs.in(ourTree.context()), policy, decide)
                         .orThrow()
                         .seal(),
                 from);

@@ -12,6 +12,7 @@ import io.revtree.thread.Retries;
 import io.revtree.tree.Tree;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /** Builds drafts: the tree, the objects and the commit that a {@link CommitAttempt} makes of a head. Thread-safe. */
 final class Drafter {
@@ -20,8 +21,11 @@ final class Drafter {
     static final int UNAVAILABLE_MAX = 6;
 
     private final Repository repository;
+    private final Supplier<BranchHead> landed;
 
-    Drafter(Repository repository) {
+    /** @param landed returns the newest head that is known to be in the store */
+    Drafter(Repository repository, Supplier<BranchHead> landed) {
+        this.landed = landed;
         this.repository = repository;
     }
 
@@ -60,15 +64,17 @@ final class Drafter {
         if (merged == null && tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
             return Draft.unchanged(base);
         }
-        // Collect the objects that the base does not have, and the schema if it is a new one.
+        // Collect the schema if it is a new one, and the objects that the base does not have.
         ObjectBatch batch = repository.newBatch();
-        tree.collectNew(base.tree(), batch);
         BlobId schema = merged == null
                 ? repository.schemas().next(upgraded)
                 : repository.schemas().merged(parent.schema(), merged.schema());
         if (!schema.equals(parent.schema())) {
             repository.schemas().collect(schema, batch);
+            tree = tree.in(repository.context(schema), landed.get().tree());
         }
+        boolean isSameContext = base.tree().context() == tree.context();
+        tree.collectNew(isSameContext ? base.tree() : landed.get().tree().in(tree.context()), batch);
         // Write the commit object. It is strictly newer than a second parent, so that times order all ancestors.
         long time = Math.max(repository.now(), parent.time());
         SkipChain skipTarget = base.skipChain().targetOfChild(repository.commits());

@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HookedAttempt implements CommitAttempt {
 
+    private final Branch branch;
     private final CommitAttempt attempt;
     private final BeforeHookRun beforeHooks;
     private final AfterHookRun afterHooks;
 
-    private HookedAttempt(CommitAttempt attempt, BeforeHookRun beforeHooks, AfterHookRun afterHooks) {
+    private HookedAttempt(Branch branch, CommitAttempt attempt, BeforeHookRun beforeHooks, AfterHookRun afterHooks) {
+        this.branch = branch;
         this.attempt = attempt;
         this.beforeHooks = beforeHooks;
         this.afterHooks = afterHooks;
@@ -45,7 +47,7 @@ public final class HookedAttempt implements CommitAttempt {
         BeforeHookRun beforeHooks = hooks.beforeHookRun(info.transaction(), shown == null ? null : shown.get());
         AfterHookRun afterHooks = hooks.afterHookRun();
         try {
-            return branch.commit(info, new HookedAttempt(attempt, beforeHooks, afterHooks));
+            return branch.commit(info, new HookedAttempt(branch, attempt, beforeHooks, afterHooks));
         } finally {
             afterHooks.settle();
         }
@@ -60,14 +62,14 @@ public final class HookedAttempt implements CommitAttempt {
     public static Tree preview(Branch branch, BranchHead head, BranchUpdate update) {
         return branch.hooks()
                 .beforeHookRun(TransactionId.random(), null)
-                .onto(head.tree(), update.tree())
+                .onto(branch.treeOf(head, update.tree().context()), update.tree())
                 .seal();
     }
 
     @Override
     public BranchUpdate onto(BranchHead head) {
         BranchUpdate update = attempt.onto(head);
-        Tree edited = beforeHooks.onto(head.tree(), update.tree());
+        Tree edited = beforeHooks.onto(branch.treeOf(head, update.tree().context()), update.tree());
         return edited == update.tree() ? update : update.with(edited);
     }
 
@@ -79,6 +81,9 @@ public final class HookedAttempt implements CommitAttempt {
     @Override
     public void landed(BranchHead before, BranchHead after) {
         attempt.landed(before, after);
-        afterHooks.landed(before.tree(), after.tree(), after.commit().commit());
+        afterHooks.landed(
+                before.tree().in(after.tree().context()),
+                after.tree(),
+                after.commit().commit());
     }
 }

@@ -74,7 +74,7 @@ final class HookMatcher {
             return;
         }
         for (ChildField field : either.type().childrenByName()) {
-            HookTree<ChangeHook> below = hooks.below(field.name());
+            HookTree<ChangeHook> below = field.lookUp(hooks::below);
             switch (field.form()) {
                 case SINGLE -> {
                     if (below != null) {

@@ -14,6 +14,7 @@ import io.revtree.tree.Child;
 import io.revtree.tree.Container;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
 import io.revtree.wire.FieldMerge;
 import io.revtree.wire.Fields;
 import java.util.ArrayList;
@@ -86,7 +87,8 @@ public final class ThreeWayMerge {
     }
 
     /**
-     * Merges {@code theirs} into {@code ours}, with one base or several.
+     * Merges {@code theirs} into {@code ours}, with one base or several, which are in the store. The result has the
+     * schema of {@code ours}.
      *
      * @param decide called once for each conflict
      */
@@ -98,7 +100,12 @@ public final class ThreeWayMerge {
         ours.keepSchema();
         theirs.keepSchema();
         ThreeWayMerge merge = new ThreeWayMerge(policy, decide);
-        Node root = merge.node(ConfigPath.ROOT, each(bases, Tree::root), ours.root(), theirs.root());
+        TreeContext context = ours.context();
+        Node root = merge.node(
+                ConfigPath.ROOT,
+                each(bases, base -> base.in(context).root()),
+                ours.root(),
+                theirs.in(context, bases.get(0)).root());
         return new Merged(ours.withRoot(Objects.requireNonNull(root)), inPathOrder(merge.conflicts, ours));
     }
 

@@ -74,8 +74,12 @@ public final class Blame {
             CommitObject commit = next.getKey();
             SortedSet<String> left = next.getValue().fields();
             for (CommitObject parent : parents(commit)) {
-                Open before =
-                        left.isEmpty() ? null : before(parent, next.getValue().node(), left);
+                Open before = left.isEmpty()
+                        ? null
+                        : before(
+                                repository.ancestor(parent, tree),
+                                next.getValue().node(),
+                                left);
                 if (before != null) {
                     open.merge(parent, before, Open::and);
                 }
@@ -97,8 +101,8 @@ public final class Blame {
      * Moves the fields that a parent has with the same values from {@code left} to the result; returns null if there
      * are none.
      */
-    private @Nullable Open before(CommitObject parent, Node node, SortedSet<String> left) {
-        Node before = repository.tree(parent).find(path);
+    private @Nullable Open before(Tree parent, Node node, SortedSet<String> left) {
+        Node before = parent.find(path);
         if (before == null) {
             return null;
         }

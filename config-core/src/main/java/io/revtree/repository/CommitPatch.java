@@ -56,6 +56,7 @@ public final class CommitPatch {
      * @throws io.revtree.MergeConflictException if conflicts are left
      */
     public Tree applyTo(Tree head, Function<Conflict, MergeChoice> decide) {
-        return ThreeWayMerge.of(List.of(before), head, after, policy, decide).orThrow();
+        return ThreeWayMerge.of(List.of(before), head, after.in(head.context()), policy, decide)
+                .orThrow();
     }
 }

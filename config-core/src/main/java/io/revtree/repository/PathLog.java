@@ -3,6 +3,7 @@ package io.revtree.repository;
 import io.revtree.ConfigPath;
 import io.revtree.history.CommitObject;
 import io.revtree.tree.Tree;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +42,14 @@ public final class PathLog {
         Tree after = tree(commit);
         CommitObject parent = repository.commits().parent(commit);
         return parent == null
-                ? path.isRoot() || !after.isSameAt(path, repository.emptyTree())
+                ? path.isRoot() || !after.isSameAt(path, after.emptied())
                 : !after.isSameAt(path, tree(parent));
     }
 
     private Tree tree(CommitObject commit) {
-        Tree known = lastTree;
-        if (known == null || !known.id().equals(commit.root())) {
-            known = repository.tree(commit);
+        Tree known = Objects.requireNonNull(lastTree);
+        if (!known.id().equals(commit.root())) {
+            known = repository.ancestor(commit, known);
             lastTree = known;
         }
         return known;

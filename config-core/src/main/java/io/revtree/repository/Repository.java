@@ -51,6 +51,7 @@ public final class Repository {
     private final KvStore store;
     private final Settings settings;
     private final TreeContext context;
+    private final TreeContexts contexts;
     private final CutsRef cutsRef;
     private final Commits commits;
     private final Schemas schemas;
@@ -59,7 +60,12 @@ public final class Repository {
     private final byte @Nullable [] openedHead;
     private volatile boolean closed;
 
-    /** @param openedHead see {@link #openedHead} */
+    /**
+     * Creates an open tree.
+     *
+     * @param isOwnSchema whether the program has brought the schema, which otherwise is a stored one
+     * @param openedHead see {@link #openedHead}
+     */
     Repository(
             KvStore store,
             Settings settings,
@@ -67,12 +73,18 @@ public final class Repository {
             ObjectReader reader,
             TreeSchema schema,
             StoredObject schemaObject,
+            boolean isOwnSchema,
             byte @Nullable [] openedHead) {
         this.store = store;
         this.settings = settings;
-        this.schemas = new Schemas(reader, schema, schemaObject);
-        this.context =
-                new TreeContext(schema.root(), reader, meta.rules(), settings.indexBytesMax(), schemas::beyondProgram);
+        this.schemas = new Schemas(reader, schema, schemaObject, isOwnSchema);
+        this.context = new TreeContext(
+                schema.root(),
+                reader,
+                meta.rules(),
+                settings.indexBytesMax(),
+                isOwnSchema ? schemas::beyondProgram : null);
+        this.contexts = new TreeContexts(schemas, context);
         this.cutsRef = new CutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, this::now);
@@ -252,12 +264,22 @@ public final class Repository {
      * @throws CorruptObjectException if its root is missing
      */
     public Tree load(CommitObject commit) {
-        return Tree.load(context, commit.root(), commit.schema());
+        return Tree.load(context(commit.schema()), commit.root(), commit.schema());
     }
 
-    /** Returns the empty tree, which the first commit is compared with. */
-    public Tree emptyTree() {
-        return Tree.of(context, context.rootType().defaultInstance()).seal();
+    /**
+     * Returns the tree of a commit with the types of a descendant's tree, without reading the commit's own schema. The
+     * schema of a descendant has all that those before it have.
+     *
+     * @throws PrunedRevisionException if the commit was pruned and its tree is gone
+     */
+    public Tree ancestor(CommitObject commit, Tree descendant) {
+        return reading(commit, () -> Tree.load(descendant.context(), commit.root(), commit.schema()));
+    }
+
+    /** Returns the context for the trees of commits that link a schema. */
+    public TreeContext context(BlobId schema) {
+        return contexts.of(schema);
     }
 
     /**
@@ -314,6 +336,7 @@ public final class Repository {
         return settings;
     }
 
+    /** Returns the context for the schema with which the tree was opened. */
     public TreeContext context() {
         return context;
     }

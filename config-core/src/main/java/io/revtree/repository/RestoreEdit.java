@@ -3,6 +3,7 @@ package io.revtree.repository;
 import io.revtree.ConfigPath;
 import io.revtree.history.CommitObject;
 import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -22,23 +23,24 @@ public final class RestoreEdit {
      *
      * @param from the commit to restore from
      * @param newest the newest known commit of the trees that will be edited
+     * @param context the context of these trees, whose schema the path follows
      */
     public static UnaryOperator<Tree> of(
-            Repository repository, ConfigPath path, CommitObject from, CommitObject newest) {
-        Tree then = repository.tree(from);
+            Repository repository, ConfigPath path, CommitObject from, CommitObject newest, TreeContext context) {
+        Tree then = repository.tree(from).in(context);
         ConfigPath list = then.outermostList(path);
-        List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest);
+        List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest, then);
         return tree -> tree.restore(path, then, between);
     }
 
     /** Returns the states of a container after a commit, oldest first; none if it is not in the log of the newest. */
     private static List<Tree> statesSince(
-            Repository repository, ConfigPath list, CommitObject from, CommitObject newest) {
+            Repository repository, ConfigPath list, CommitObject from, CommitObject newest, Tree typed) {
         List<Tree> states = new ArrayList<>();
         Iterator<CommitObject> log = repository.commits().firstParents(newest).iterator();
         CommitObject commit = log.next();
         while (commit.sequence() > from.sequence()) {
-            Tree tree = repository.tree(commit);
+            Tree tree = repository.ancestor(commit, typed);
             if (states.isEmpty() || !tree.isSameAt(list, states.get(states.size() - 1))) {
                 states.add(tree);
             }

@@ -1,5 +1,6 @@
 package io.revtree.repository;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectKind;
@@ -17,31 +18,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. So a program
  * with an older schema never replaces a newer one, and programs whose schemas differ only in names do not keep
- * replacing each other's. Thread-safe.
+ * replacing each other's. A program that was opened by the stored schema brings none to its commits. Thread-safe.
  */
 public final class Schemas {
 
     private final ObjectReader reader;
     private final TreeSchema program;
     private final StoredObject stored;
+    private final boolean isOwn;
+    private final SchemaCache cache;
     private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
-    private final ConcurrentMap<BlobId, Combined> combined = new ConcurrentHashMap<>();
 
-    /**
-     * Schema that has the types for an Any of two schemas.
-     *
-     * @param schema the schema
-     * @param stored its object, which may not be in the store yet
-     */
-    private record Combined(TreeSchema schema, StoredObject stored) {}
+    /** Schemas that have the types for an Any of two others. They may not be in the store yet. */
+    private final ConcurrentMap<BlobId, StoredObject> combined = new ConcurrentHashMap<>();
 
     /**
      * Starts with the schema of the program.
      *
      * @param program the schema
      * @param stored its object, which may not be in the store yet
+     * @param isOwn false if the program has no schema, and this is the one that the tree had when it was opened
      */
-    Schemas(ObjectReader reader, TreeSchema program, StoredObject stored) {
+    Schemas(ObjectReader reader, TreeSchema program, StoredObject stored, boolean isOwn) {
+        this.isOwn = isOwn;
+        this.cache = new SchemaCache(program);
         this.reader = reader;
         this.program = program;
         this.stored = stored;
@@ -63,6 +63,15 @@ public final class Schemas {
      * @throws SchemaMismatchException if the program's schema contradicts that one, with all differences
      */
     public BlobId next(BlobId head) {
+        return isOwn ? withProgram(head) : head;
+    }
+
+    /** Returns whether this is the schema with which the tree was opened. */
+    boolean isProgram(BlobId schema) {
+        return schema.equals(stored.id());
+    }
+
+    private BlobId withProgram(BlobId head) {
         if (head.equals(stored.id())) {
             return head;
         }
@@ -95,7 +104,7 @@ public final class Schemas {
             return id;
         }
         StoredObject object = encode(both);
-        combined.put(object.id(), new Combined(both, object));
+        combined.put(object.id(), object);
         return object.id();
     }
 
@@ -132,8 +141,9 @@ public final class Schemas {
      * @throws SchemaMismatchException if neither the program's schema nor one of the two has
      */
     public BlobId merged(BlobId ours, BlobId theirs) {
-        BlobId one = next(ours);
-        BlobId other = next(theirs);
+        boolean needsProgram = isOwn || !isOrdered(ours, theirs);
+        BlobId one = needsProgram ? withProgram(ours) : ours;
+        BlobId other = needsProgram ? withProgram(theirs) : theirs;
         if (one.equals(other)) {
             return one;
         }
@@ -158,6 +168,13 @@ public final class Schemas {
                 + " --schema FILE");
     }
 
+    /** Returns whether one of two schemas has all that the other has. */
+    private boolean isOrdered(BlobId one, BlobId other) {
+        return one.equals(other)
+                || read(one).extendsOrEquals(read(other))
+                || read(other).extendsOrEquals(read(one));
+    }
+
     /**
      * Checks that a fast-forward can take a branch from one schema to another.
      *
@@ -174,17 +191,29 @@ public final class Schemas {
         if (id.equals(stored.id())) {
             return program;
         }
-        Combined known = combined.get(id);
-        return known != null ? known.schema : decode(reader.read(id, ObjectKind.SCHEMA));
+        return cache.get(id, () -> {
+            StoredObject known = combined.get(id);
+            return decode(known != null ? known : reader.read(id, ObjectKind.SCHEMA));
+        });
+    }
+
+    /**
+     * Returns the stored schema that a message type was read with.
+     *
+     * @param head the schema of the branch; it stands for types that are not those of a stored schema
+     */
+    public TreeSchema declaring(Descriptor type, BlobId head) {
+        TreeSchema found = isOwn ? null : program.declares(type) ? program : cache.declaring(type);
+        return found != null ? found : read(next(head));
     }
 
     /** Adds a schema to the objects of a commit if this process made it; any other one is in the store already. */
     public void collect(BlobId schema, ObjectBatch batch) {
-        Combined known = combined.get(schema);
+        StoredObject known = combined.get(schema);
         if (schema.equals(stored.id())) {
             stored.addTo(batch);
         } else if (known != null) {
-            known.stored.addTo(batch);
+            known.addTo(batch);
         }
     }
 }

@@ -144,9 +144,9 @@ public final class TreeOpener {
         }
         if (schema == null) {
             StoredObject object = storedSchema(meta, head);
-            return new Repository(store, settings, meta, reader, Schemas.decode(object), object, head);
+            return new Repository(store, settings, meta, reader, Schemas.decode(object), object, false, head);
         }
-        return new Repository(store, settings, meta, reader, schema, Schemas.encode(schema), head);
+        return new Repository(store, settings, meta, reader, schema, Schemas.encode(schema), true, head);
     }
 
     /** Returns the value of the ref of the branch to open; null if there is none. */

@@ -1,6 +1,10 @@
 package io.revtree.schema;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A field whose values are nodes of their own: a single child or a container. Immutable. */
 public final class ChildField {
@@ -19,6 +23,7 @@ public final class ChildField {
     private final KeyShape key;
     private final NodeType type;
     private final Form form;
+    private List<String> otherNames = List.of();
 
     ChildField(FieldDescriptor descriptor, KeyShape key, NodeType type) {
         this.descriptor = descriptor;
@@ -40,6 +45,30 @@ public final class ChildField {
     /** Returns the field's proto name, which paths use. */
     public String name() {
         return descriptor.getName();
+    }
+
+    /**
+     * Returns the names that the field has in other schemas that this process has used. Listeners and hooks that were
+     * registered under such a name go on after a renaming.
+     */
+    public List<String> otherNames() {
+        return otherNames;
+    }
+
+    /** Adds another name, before anyone else sees the schema. */
+    void addOtherName(String name) {
+        if (!otherNames.contains(name)) {
+            otherNames = Stream.concat(otherNames.stream(), Stream.of(name)).toList();
+        }
+    }
+
+    /** Returns what a look-up finds under the field's name, or else under one of its other names; null for nothing. */
+    public <T> @Nullable T lookUp(Function<String, @Nullable T> byName) {
+        T found = byName.apply(name());
+        for (int i = 0; found == null && i < otherNames.size(); i++) {
+            found = byName.apply(otherNames.get(i));
+        }
+        return found;
     }
 
     /** Returns how many children the field has, and how they are addressed. */

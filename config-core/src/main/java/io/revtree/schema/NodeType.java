@@ -5,13 +5,17 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.revtree.CorruptObjectException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.wire.MessageShape;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A message type that is a node of the tree, with its children and the form of its own fields. Thread-safe. */
@@ -50,6 +54,49 @@ public final class NodeType {
     /** Sets the types that {@link #anyTypes} returns, before anyone else sees the root's type. */
     void allowInAny(Map<String, Descriptor> types) {
         anyTypes = types;
+    }
+
+    /**
+     * Gives the child fields at and below this type their {@link ChildField#otherNames} in another version of it, before
+     * anyone else sees this type.
+     */
+    public void rememberNamesOf(NodeType other) {
+        rememberNamesOf(other, new HashSet<>());
+    }
+
+    private void rememberNamesOf(NodeType other, Set<List<NodeType>> visited) {
+        if (!visited.add(List.of(this, other))) {
+            return;
+        }
+        for (ChildField child : children) {
+            ChildField there = other.child(child.number());
+            if (there != null) {
+                Stream.concat(Stream.of(there.name()), there.otherNames().stream())
+                        .filter(name -> !byName.containsKey(name))
+                        .forEach(child::addOtherName);
+                child.type().rememberNamesOf(there.type(), visited);
+            }
+        }
+    }
+
+    /** Returns whether this root's type has all fields and enum values of another one, and all its types for an Any. */
+    public boolean covers(NodeType other) {
+        return SchemaExtension.missing(this, other).isEmpty()
+                && (anyTypes.keySet().containsAll(other.anyTypes.keySet())
+                        || !SchemaExtension.missing(other, this).isEmpty());
+    }
+
+    /**
+     * Checks that trees with another root's type can be read by this one.
+     *
+     * @throws SchemaMismatchException if the two contradict each other, with all differences
+     */
+    public void checkReads(NodeType other) {
+        List<String> differences = new SchemaDifferences("one", "the other").of(other, this);
+        if (!differences.isEmpty()) {
+            throw new SchemaMismatchException("the schemas of the two revisions contradict each other: "
+                    + String.join("; ", differences) + "; export both to compare them");
+        }
     }
 
     /**

@@ -18,10 +18,19 @@ final class SchemaDifferences {
     private final List<String> differences = new ArrayList<>();
     private final Set<String> compared = new HashSet<>();
 
+    private final String storedSide;
+    private final String programSide;
+
+    /** Creates a comparison with the words for its two sides. */
+    SchemaDifferences(String storedSide, String programSide) {
+        this.storedSide = storedSide;
+        this.programSide = programSide;
+    }
+
     List<String> of(NodeType stored, NodeType program) {
         if (!stored.fullName().equals(program.fullName())) {
-            return List.of("the root of the tree is %s, that of the program %s"
-                    .formatted(stored.fullName(), program.fullName()));
+            return List.of("the root of %s is %s, that of %s %s"
+                    .formatted(storedSide, stored.fullName(), programSide, program.fullName()));
         }
         nodes(stored, program);
         return differences;
@@ -42,9 +51,9 @@ final class SchemaDifferences {
             if (child != null && childNow != null) {
                 children(child, childNow);
             } else if (child != null) {
-                differ(field, "a child in the tree and a plain field in the program");
+                differ(field, "a child", "a plain field");
             } else if (childNow != null) {
-                differ(field, "a plain field in the tree and a child in the program");
+                differ(field, "a plain field", "a child");
             } else {
                 fields(field, now);
             }
@@ -53,15 +62,11 @@ final class SchemaDifferences {
 
     private void children(ChildField stored, ChildField program) {
         if (stored.form() != program.form()) {
-            differ(
-                    stored.descriptor(),
-                    described(stored) + " in the tree and " + described(program) + " in the program");
+            differ(stored.descriptor(), described(stored), described(program));
             return;
         }
         if (!stored.key().isSameAs(program.key())) {
-            differ(
-                    stored.descriptor(),
-                    "key %s in the tree and %s in the program".formatted(stored.key(), program.key()));
+            differ(stored.descriptor(), "key " + stored.key(), program.key().toString());
         }
         nodes(stored.type(), program.type());
     }
@@ -91,7 +96,7 @@ final class SchemaDifferences {
                 && stored.isRepeated() == program.isRepeated()
                 && stored.isMapField() == program.isMapField();
         if (!isSame) {
-            differ(stored, "%s in the tree and %s in the program".formatted(described(stored), described(program)));
+            differ(stored, described(stored), described(program));
         } else if (stored.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             plain(stored.getMessageType(), program.getMessageType());
         }
@@ -105,7 +110,8 @@ final class SchemaDifferences {
         return field.isRepeated() ? "repeated " + type : type;
     }
 
-    private void differ(FieldDescriptor field, String how) {
-        differences.add("%s (field %s): %s".formatted(field.getFullName(), field.getNumber(), how));
+    private void differ(FieldDescriptor field, String stored, String program) {
+        differences.add("%s (field %s): %s in %s and %s in %s"
+                .formatted(field.getFullName(), field.getNumber(), stored, storedSide, program, programSide));
     }
 }

@@ -25,8 +25,13 @@ final class SchemaExtension {
         if (!newer.fullName().equals(older.fullName())) {
             return List.of("the root " + older.fullName());
         }
+        return missing(newer.descriptor(), older.descriptor());
+    }
+
+    /** Does the same for two versions of any message type. */
+    static List<String> missing(Descriptor newer, Descriptor older) {
         SchemaExtension extension = new SchemaExtension();
-        extension.compare(newer.descriptor(), older.descriptor());
+        extension.compare(newer, older);
         return extension.missing;
     }
 

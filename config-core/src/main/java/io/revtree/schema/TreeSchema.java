@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The compiled schema of a tree, with the form in which it is stored. Immutable. */
 public final class TreeSchema {
@@ -33,6 +34,7 @@ public final class TreeSchema {
     private final FileDescriptorSet imported;
     private final AnyTypes anyTypes;
     private final byte[] storedBody;
+    private volatile @Nullable Map<String, Descriptor> messageTypes;
 
     private TreeSchema(NodeType root, FileDescriptorSet imported, AnyTypes anyTypes) {
         this.root = root;
@@ -137,7 +139,7 @@ public final class TreeSchema {
      * Returns where the stored schema and the program's contradict each other; empty if the program can open the tree.
      */
     public static List<String> differences(TreeSchema stored, TreeSchema program) {
-        return new SchemaDifferences().of(stored.root, program.root);
+        return new SchemaDifferences("the tree", "the program").of(stored.root, program.root);
     }
 
     /**
@@ -211,7 +213,17 @@ public final class TreeSchema {
 
     /** Returns all message types by their full names. */
     Map<String, Descriptor> messageTypes() {
-        return anyTypes.with(root.descriptor().getFile());
+        Map<String, Descriptor> types = messageTypes;
+        if (types == null) {
+            types = anyTypes.with(root.descriptor().getFile());
+            messageTypes = types;
+        }
+        return types;
+    }
+
+    /** Returns whether a type is one of this very schema, and not only named like one. */
+    public boolean declares(Descriptor type) {
+        return messageTypes().get(type.getFullName()) == type;
     }
 
     /** Returns this schema with the types for an Any that only the other one has; this one if there are none. */

@@ -11,6 +11,11 @@ public interface DiffScope {
     @Nullable
     DiffScope below(String segment);
 
+    /** Returns the scope for a child field, or null if no change there is wanted. */
+    default @Nullable DiffScope below(ChildField field) {
+        return below(field.name());
+    }
+
     /**
      * Returns the scope for a child of a container, or null if no change there is wanted.
      *

@@ -98,15 +98,11 @@ final class MessageAssembler {
             if (child instanceof Child.Single single) {
                 ChildField field = single.field();
                 way.add(new Step(field, null));
-                ReadHooks below = ReadHooks.below(readHooks, field.name());
+                ReadHooks below = ReadHooks.below(readHooks, field);
                 builder.setField(field.descriptor(), message(single.node(), depth - 1, below, field));
                 way.remove(way.size() - 1);
             } else if (child instanceof Child.Many many) {
-                addChildren(
-                        builder,
-                        many,
-                        depth - 1,
-                        ReadHooks.below(readHooks, many.field().name()));
+                addChildren(builder, many, depth - 1, ReadHooks.below(readHooks, many.field()));
             }
         }
         return builder.buildPartial();

@@ -1,5 +1,7 @@
 package io.revtree.tree;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -12,8 +14,10 @@ import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
+import io.revtree.schema.OlderVersion;
 import io.revtree.wire.Canonical;
 import io.revtree.wire.Fields;
+import io.revtree.wire.MessageShape;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -55,12 +59,15 @@ final class MessageSplitter {
                     "a " + type.fullName() + " belongs here, not a "
                             + message.getDescriptorForType().getFullName());
         }
-        return split(type, message.toByteArray(), at);
+        return split(type, message.getDescriptorForType(), message.toByteArray(), at);
     }
 
-    private Canonical.Split split(NodeType type, byte[] wire, ConfigPath at) {
-        Canonical.Split split = Canonical.split(type.shape(), wire);
-        String unknown = Fields.unknownChild(type.shape(), context.codec(type).shape(), split.own());
+    private Canonical.Split split(NodeType type, Descriptor given, byte[] wire, ConfigPath at) {
+        NodeCodec codec = context.codec(type);
+        OlderVersion older = codec.olderVersion(given);
+        MessageShape shape = older == null ? type.shape() : older.shape();
+        Canonical.Split split = Canonical.split(shape, wire);
+        String unknown = Fields.unknownChild(shape, older == null ? codec.shape() : older.joined(), split.own());
         if (unknown != null) {
             throw new TypeMismatchException(
                     at.toString(),
@@ -81,14 +88,25 @@ final class MessageSplitter {
         return own;
     }
 
-    /** Returns the node's fields after an update with {@code own}. */
-    byte[] updated(Node node, byte[] own) {
+    /** Returns the node's fields after an update with {@code own}, which is from a message of the given type. */
+    byte[] updated(Node node, Descriptor given, byte[] own) {
+        OlderVersion older = node.codec().olderVersion(given);
+        if (older != null) {
+            return Fields.updated(older.shape(), older.joined(), node.own(), own);
+        }
         return node.isReplacedByUpdate() ? own : Fields.updated(node.type().shape(), node.shape(), node.own(), own);
     }
 
     /** Returns the node's fields after an update with {@code own} that is limited to the masked fields. */
-    byte[] updated(Node node, byte[] own, FieldMask mask, ConfigPath at) {
-        return Fields.masked(node.type().shape(), node.shape(), node.own(), own, mask.getPathsList(), at.toString());
+    byte[] updated(Node node, Descriptor given, byte[] own, FieldMask mask, ConfigPath at) {
+        OlderVersion older = node.codec().olderVersion(given);
+        return Fields.masked(
+                older == null ? node.type().shape() : older.shape(),
+                older == null ? node.shape() : older.joined(),
+                node.own(),
+                own,
+                mask.getPathsList(),
+                at.toString());
     }
 
     /** Refuses a change of READ_ONLY fields of an existing node, if strict. */
@@ -109,20 +127,20 @@ final class MessageSplitter {
      * @param existing the node that is at the path now; it is returned if nothing differs
      */
     Node node(NodeType type, Message message, @Nullable Node existing, ConfigPath at) {
-        return node(type, split(type, message, at), existing, at);
+        return node(type, message.getDescriptorForType(), split(type, message, at), existing, at);
     }
 
-    private Node node(NodeType type, byte[] wire, @Nullable Node existing, ConfigPath at) {
-        return node(type, split(type, wire, at), existing, at);
+    private Node node(NodeType type, Descriptor given, byte[] wire, @Nullable Node existing, ConfigPath at) {
+        return node(type, given, split(type, given, wire, at), existing, at);
     }
 
-    private Node node(NodeType type, Canonical.Split split, @Nullable Node existing, ConfigPath at) {
+    private Node node(NodeType type, Descriptor given, Canonical.Split split, @Nullable Node existing, ConfigPath at) {
         byte[] own = bounded(split.own(), at);
         boolean present = existing != null;
         if (existing == null) {
             existing = context.unset(type);
         }
-        own = updated(existing, own);
+        own = updated(existing, given, own);
         Node node = existing;
         if (!existing.ownEquals(own)) {
             if (present) {
@@ -133,18 +151,23 @@ final class MessageSplitter {
         if (split.children().isEmpty() && existing.childArray().length == 0) {
             return node;
         }
+        boolean isOlder = existing.codec().olderVersion(given) != null;
         for (ChildField field : type.children()) {
+            FieldDescriptor known = isOlder ? given.findFieldByNumber(field.number()) : field.descriptor();
+            if (known == null) {
+                continue;
+            }
             List<byte[]> messages = messages(split, field);
             if (!messages.isEmpty()) {
                 checkDepth(field, at);
             }
             if (field.isContainer()) {
-                node = withContainer(node, field, messages, at);
+                node = withContainer(node, field, known.getMessageType(), messages, at);
             } else if (messages.isEmpty()) {
                 node = node.without(field.number());
             } else {
                 Node child = existing.single(field);
-                Node now = node(field.type(), messages.get(0), child, at.field(field.name()));
+                Node now = node(field.type(), known.getMessageType(), messages.get(0), child, at.field(field.name()));
                 node = now == child ? node : node.with(field, now);
             }
         }
@@ -171,7 +194,7 @@ final class MessageSplitter {
         return List.of();
     }
 
-    private Node withContainer(Node node, ChildField field, List<byte[]> messages, ConfigPath at) {
+    private Node withContainer(Node node, ChildField field, Descriptor given, List<byte[]> messages, ConfigPath at) {
         Container before = node.containerOrEmpty(field);
         if (messages.isEmpty()) {
             return node.without(field.number());
@@ -188,6 +211,7 @@ final class MessageSplitter {
             Node child = before.get(key);
             Node now = node(
                     field.type(),
+                    given,
                     entry.getValue(),
                     child,
                     within.with(field.key().format(key)));

@@ -1,17 +1,25 @@
 package io.revtree.tree;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
 import io.revtree.prolly.MapContext;
 import io.revtree.prolly.ValueDecoder;
 import io.revtree.schema.NodeType;
+import io.revtree.schema.OlderVersion;
 import io.revtree.wire.JoinedShapes;
 import io.revtree.wire.MessageShape;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes the nodes of one type. Each opened root has one for each type. Thread-safe. */
 final class NodeCodec implements ValueDecoder<Node> {
+
+    private static final int VERSIONS_MAX = 16;
 
     private final TreeContext context;
     private final NodeType type;
@@ -21,6 +29,9 @@ final class NodeCodec implements ValueDecoder<Node> {
      * Shape of the own fields by the program's schema and the tree's together; grows when commits link newer schemas.
      */
     private volatile MessageShape shape;
+
+    /** Older versions of the type, by the descriptors that edits have brought; empty for those that are not older. */
+    private final Map<Descriptor, Optional<OlderVersion>> versions = new ConcurrentHashMap<>();
 
     NodeCodec(TreeContext context, NodeType type) {
         this.context = context;
@@ -44,6 +55,19 @@ final class NodeCodec implements ValueDecoder<Node> {
     /** Returns how own fields are stored: by the type's shape, extended by what the tree's schema has in addition. */
     MessageShape shape() {
         return shape;
+    }
+
+    /** Returns the version of a message's type if it is older than the schema that the program has followed. */
+    @Nullable
+    OlderVersion olderVersion(Descriptor given) {
+        if (given == type.descriptor() || !context.followsSchemas()) {
+            return null;
+        }
+        if (versions.size() > VERSIONS_MAX) {
+            versions.clear();
+        }
+        return versions.computeIfAbsent(given, absent -> Optional.ofNullable(OlderVersion.of(given, type)))
+                .orElse(null);
     }
 
     void join(JoinedShapes shapes, MessageShape tree) {

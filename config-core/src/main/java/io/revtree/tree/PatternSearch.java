@@ -113,7 +113,7 @@ final class PatternSearch implements Iterator<FoundNode> {
                                         single.node(),
                                         there,
                                         field,
-                                        ReadHooks.below(readHooks, field.name())))
+                                        ReadHooks.below(readHooks, field)))
                                 .iterator();
             }
             if (child instanceof Child.Many many) {
@@ -127,7 +127,7 @@ final class PatternSearch implements Iterator<FoundNode> {
 
         private Iterator<Visit> children(ChildField field, Container container, long inside) {
             ConfigPath at = path.field(field.name());
-            ReadHooks within = ReadHooks.below(readHooks, field.name());
+            ReadHooks within = ReadHooks.below(readHooks, field);
             String only = pattern.only(inside);
             if (only != null) {
                 return one(at, field, container, inside, only, within);

@@ -31,6 +31,11 @@ public interface ReadHooks {
         return readHooks == null ? null : readHooks.belowSegment(segment);
     }
 
+    /** Returns the hooks below a child field, also where there are none. */
+    static @Nullable ReadHooks below(@Nullable ReadHooks readHooks, ChildField field) {
+        return readHooks == null ? null : field.lookUp(readHooks::belowSegment);
+    }
+
     /** Returns the hooks of a child within those of its container, or null if there are none. */
     static @Nullable ReadHooks below(@Nullable ReadHooks container, ChildField field, Key key) {
         return container == null ? null : container.belowSegment(field.key().format(key));

@@ -237,10 +237,10 @@ final class ResolvedPath {
         ReadHooks readHooks = root;
         for (int step = 0; step < length && readHooks != null; step++) {
             Key key = keys[step];
-            readHooks = readHooks.belowSegment(fields[step].name());
+            readHooks = ReadHooks.below(readHooks, fields[step]);
             readHooks = key == null ? readHooks : ReadHooks.below(readHooks, fields[step], key);
         }
-        return container == null ? readHooks : ReadHooks.below(readHooks, container.name());
+        return container == null ? readHooks : ReadHooks.below(readHooks, container);
     }
 
     /** Returns the field that contains the node, or null for the root. */

@@ -85,6 +85,39 @@ public final class Tree {
         var unused = keepingSchema();
     }
 
+    /**
+     * Returns this tree with the types of another context. All of it must be in the store.
+     *
+     * @throws io.revtree.SchemaMismatchException if the two schemas contradict each other
+     */
+    public Tree in(TreeContext other) {
+        return other == context ? this : new Tree(other, TreeConversion.stored(root, rootCodec(other)), schema, null);
+    }
+
+    /**
+     * Returns this tree with the types of another context, also if parts of it are not in the store yet.
+     *
+     * @param stored a tree that is in the store; the cost follows the differences to it
+     * @throws io.revtree.SchemaMismatchException if the two schemas contradict each other
+     */
+    public Tree in(TreeContext other, Tree stored) {
+        if (other == context) {
+            return this;
+        }
+        Node converted = TreeConversion.edited(root.seal(), stored.in(context).root, rootCodec(other));
+        return new Tree(other, converted.seal(), schema, null);
+    }
+
+    private NodeCodec rootCodec(TreeContext other) {
+        other.rootType().checkReads(context.rootType());
+        return other.codec(other.rootType());
+    }
+
+    /** Returns the sealed tree of this schema in which nothing is set. */
+    public Tree emptied() {
+        return new Tree(context, context.unset(context.rootType()).seal(), null, null);
+    }
+
     public TreeContext context() {
         return context;
     }
@@ -158,7 +191,8 @@ public final class Tree {
      *     container without keys still belongs to the same element
      * @throws io.revtree.ShiftedElementException if it may not
      */
-    public Tree restore(ConfigPath path, Tree other, List<Tree> between) {
+    public Tree restore(ConfigPath path, Tree stored, List<Tree> between) {
+        Tree other = stored.in(context);
         return withRoot(DamageLocation.at(path, () -> {
             TreeEdit edit = new TreeEdit(keepingSchema(), path, false, owner);
             if (!isInList(path)) {
@@ -169,7 +203,7 @@ public final class Tree {
                 return root;
             }
             List<Node> states = new ArrayList<>(List.of(other.root));
-            between.forEach(state -> states.add(state.root));
+            between.forEach(state -> states.add(state.in(context).root));
             states.add(now.root);
             return ElementTrace.wasRemoved(context, route(path), states)
                     ? edit.reinsert(root, other.root)

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shared data of all trees of one opened root: the types, the store with its cache, and the rules for chunks.
+ * Shared data of all trees that one opened root reads by one schema: the types, the store with its cache, and the rules for chunks.
  * Thread-safe.
  */
 public final class TreeContext {
@@ -23,7 +23,7 @@ public final class TreeContext {
     private final ObjectReader reader;
     private final ChunkRules rules;
     private final PathIndex pathIndex;
-    private final Function<BlobId, @Nullable NodeType> schemas;
+    private final @Nullable Function<BlobId, @Nullable NodeType> schemas;
     private final ConcurrentHashMap<NodeType, NodeCodec> codecs = new ConcurrentHashMap<>();
     private final Set<BlobId> known = ConcurrentHashMap.newKeySet();
 
@@ -37,24 +37,43 @@ public final class TreeContext {
      *
      * @param indexBytesMax the most bytes of heap for the {@link PathIndex}
      * @param schemas returns the root's type in a schema that commits link, or null if this program's edits need not
-     *     respect that schema
+     *     respect that schema; null for a program that {@link #followsSchemas}
      */
     public TreeContext(
             NodeType rootType,
             ObjectReader reader,
             ChunkRules rules,
             long indexBytesMax,
-            Function<BlobId, @Nullable NodeType> schemas) {
+            @Nullable Function<BlobId, @Nullable NodeType> schemas) {
+        this(rootType, reader, rules, new PathIndex(indexBytesMax), schemas);
+    }
+
+    private TreeContext(
+            NodeType rootType,
+            ObjectReader reader,
+            ChunkRules rules,
+            PathIndex pathIndex,
+            @Nullable Function<BlobId, @Nullable NodeType> schemas) {
         this.rootType = rootType;
         this.reader = reader;
         this.rules = rules;
-        this.pathIndex = new PathIndex(indexBytesMax);
+        this.pathIndex = pathIndex;
         this.schemas = schemas;
+    }
+
+    /** Returns whether the program has no schema of its own, and uses a context for each schema that commits link. */
+    public boolean followsSchemas() {
+        return schemas == null;
+    }
+
+    /** Returns a context for another schema that shares the cache and the index with this one. */
+    public TreeContext withRoot(NodeType other) {
+        return new TreeContext(other, reader, rules, pathIndex, schemas);
     }
 
     /** Makes edits from now on respect a schema that a commit links. */
     void keepTo(BlobId schema) {
-        if (known.contains(schema)) {
+        if (schemas == null || known.contains(schema)) {
             return;
         }
         synchronized (known) {

@@ -7,6 +7,7 @@ import io.revtree.prolly.Difference;
 import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
+import io.revtree.schema.NodeType;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
@@ -15,13 +16,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes between two sealed trees, in path order: a node before those below it, fields by name, children by key.
+ * The changes between two sealed trees of one context, in path order: a node before those below it, fields by name, children by key.
  * An added or removed subtree has a change for each of its nodes. Equal parts are skipped, and so is everything out of
  * scope, so the cost follows the wanted changes.
  */
 public final class TreeDiff {
 
     private TreeDiff() {}
+
+    /** Returns the context by which two trees are compared: that of {@code to}, unless the other schema has more. */
+    public static TreeContext commonContext(Tree from, Tree to) {
+        NodeType older = from.context().rootType();
+        NodeType newer = to.context().rootType();
+        return older == newer || newer.covers(older) || !older.covers(newer) ? to.context() : from.context();
+    }
 
     /** Passes every change from one tree to the other to {@code changes}. */
     public static void between(Tree from, Tree to, Consumer<NodeChange> changes) {
@@ -53,7 +61,7 @@ public final class TreeDiff {
         for (ChildField field : fields(from, to)) {
             Child before = from == null ? null : from.child(field.number());
             Child after = to == null ? null : to.child(field.number());
-            DiffScope below = before == after ? null : scope.below(field.name());
+            DiffScope below = before == after ? null : scope.below(field);
             if (below == null) {
                 continue;
             }

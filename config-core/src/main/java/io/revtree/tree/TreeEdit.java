@@ -50,13 +50,17 @@ final class TreeEdit {
     Node update(Node root, Message message) {
         route.toNode();
         byte[] own = splitter.own(route.type(), message, route.path());
-        return change(root, route.length(), node -> owned(node, splitter.updated(node, own)));
+        return change(
+                root, route.length(), node -> owned(node, splitter.updated(node, message.getDescriptorForType(), own)));
     }
 
     Node update(Node root, Message message, FieldMask mask) {
         route.toNode();
         byte[] own = splitter.own(route.type(), message, route.path());
-        return change(root, route.length(), node -> owned(node, splitter.updated(node, own, mask, route.path())));
+        return change(
+                root,
+                route.length(),
+                node -> owned(node, splitter.updated(node, message.getDescriptorForType(), own, mask, route.path())));
     }
 
     private Node owned(Node node, byte[] own) {

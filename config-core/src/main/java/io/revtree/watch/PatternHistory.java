@@ -39,8 +39,8 @@ public final class PatternHistory {
         if (parent == null && commit.sequence() > 0) {
             return null; // nothing before it is kept, so its changes are not known
         }
-        Tree before = parent == null ? repository.emptyTree() : repository.tree(parent);
         Tree after = repository.tree(commit);
+        Tree before = parent == null ? after.emptied() : repository.ancestor(parent, after);
         List<ConfigChange> changes = repository.reading(commit, () -> PatternTrie.changes(pattern, before, after));
         if (changes.isEmpty()) {
             return null;

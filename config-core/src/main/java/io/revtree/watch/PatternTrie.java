@@ -6,11 +6,13 @@ import io.revtree.tree.DiffScope;
 import io.revtree.tree.NodeChange;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
 import io.revtree.tree.TreeDiff;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +76,8 @@ public final class PatternTrie {
         MatchedChanges matches = new MatchedChanges(max);
         Set<PatternNode> start = new LinkedHashSet<>();
         root.addTo(start);
-        TreeDiff.between(from, to, new Scope(start, matches));
+        TreeContext common = TreeDiff.commonContext(from, to);
+        TreeDiff.between(from.in(common), to.in(common), new Scope(start, matches));
         return matches;
     }
 
@@ -97,9 +100,22 @@ public final class PatternTrie {
         }
 
         @Override
+        public @Nullable DiffScope below(ChildField field) {
+            if (field.otherNames().isEmpty()) {
+                return below(field.name());
+            }
+            return below(Stream.concat(Stream.of(field.name()), field.otherNames().stream())
+                    .toList());
+        }
+
+        @Override
         public @Nullable DiffScope below(ChildField container, String segment) {
+            return below(container.key().spellings(segment));
+        }
+
+        private @Nullable DiffScope below(Iterable<String> spellings) {
             Set<PatternNode> next = new LinkedHashSet<>();
-            for (String spelling : container.key().spellings(segment)) {
+            for (String spelling : spellings) {
                 nodes.forEach(node -> node.advance(spelling, next));
             }
             return next.isEmpty() ? null : new Scope(next, matches);

@@ -32,6 +32,26 @@ public final class Shapes {
         this.atomic = atomic;
     }
 
+    /** Returns the shape of a node by another version of its type, whose fields have the roles that they have now. */
+    public static MessageShape withRolesOf(MessageShape now, Descriptor version) {
+        Map<FieldDescriptor, FieldRole> roles = new HashMap<>();
+        addRoles(now, version, roles);
+        return new Shapes(field -> roles.getOrDefault(field, FieldRole.OWN), type -> false).node(version);
+    }
+
+    private static void addRoles(MessageShape now, Descriptor version, Map<FieldDescriptor, FieldRole> roles) {
+        for (FieldDescriptor field : version.getFields()) {
+            FieldShape there = now.field(field.getNumber());
+            if (there == null || (roles.containsKey(field) && there.role != FieldRole.CHILD)) {
+                continue; // a child is plain data where its type is met again inside a message
+            }
+            roles.put(field, there.role);
+            if (there.message != null) {
+                addRoles(there.message, field.getMessageType(), roles);
+            }
+        }
+    }
+
     /** Returns the shape of a message that is a node. */
     public MessageShape node(Descriptor type) {
         MessageShape shape = empty(type);
