@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,11 @@ public final class Retention {
 
     /** Default time for which pruned and deleted commits can still be read: one hour. */
     public static final Duration GRACE = Duration.ofHours(1);
+
+    private static final Duration AGE_MIN = Duration.ofSeconds(1);
+
+    /** A thousand years: longer than any history, and short enough for all arithmetic of time. */
+    static final Duration AGE_MAX = Duration.ofDays(366_000);
 
     /**
      * The commits of a branch to keep, in addition to those that are always kept.
@@ -76,11 +82,51 @@ public final class Retention {
      * Keeps all commits of each branch since a moment, including those that merges brought, and the newest one before
      * it.
      *
-     * @param moment the oldest time that can still be looked at
+     * @param moment the oldest time that can still be looked at; a prune refuses one in the future
      * @return the policy
      */
     public static Retention since(Instant moment) {
         return of(new Rule(1, moment));
+    }
+
+    /**
+     * Keeps the commits {@link #since} the moment that lies an age before this call.
+     *
+     * @param age from one second to a thousand years
+     * @return the policy
+     * @throws IllegalArgumentException if the age is out of this range
+     */
+    public static Retention newerThan(Duration age) {
+        return since(Instant.now().minus(checkAge(age)));
+    }
+
+    /**
+     * Checks the age up to which commits are kept. A negative one or zero would drop the whole history.
+     *
+     * @param age the age to check
+     * @return the same age
+     * @throws IllegalArgumentException if it is less than a second or more than a thousand years
+     */
+    public static Duration checkAge(Duration age) {
+        if (age.compareTo(AGE_MIN) < 0 || age.compareTo(AGE_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    "the age of the commits to keep is from one second to a thousand years, not " + age);
+        }
+        return age;
+    }
+
+    /** Returns this policy, or throws IllegalArgumentException if it keeps commits since a later moment than one. */
+    Retention notAfter(Instant latest) {
+        Stream.concat(Stream.of(rule), branches.values().stream())
+                .map(Rule::since)
+                .forEach(since -> {
+                    if (since != null && since.isAfter(latest)) {
+                        throw new IllegalArgumentException(
+                                since + " is in the future, so no commit since then could be kept;"
+                                        + " give a moment in the past, or use latestAndTagged to drop the whole history");
+                    }
+                });
+        return this;
     }
 
     /**

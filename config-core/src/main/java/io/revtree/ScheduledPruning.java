@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * ScheduledPruning pruning = ScheduledPruning.start(
- *         root, () -> Retention.since(Instant.now().minus(30, DAYS)), Duration.ofHours(1));
+ *         root, () -> Retention.newerThan(Duration.ofDays(30)), Duration.ofHours(1));
  * }</pre>
  */
 public final class ScheduledPruning implements AutoCloseable {
@@ -52,13 +52,14 @@ public final class ScheduledPruning implements AutoCloseable {
      *     a moment
      * @param interval the time between the end of one run and the start of the next; the first run is within it
      * @return the thread, to be closed before the root
-     * @throws IllegalArgumentException if the interval is not positive
+     * @throws IllegalArgumentException if the interval is less than a millisecond or more than a thousand years
      */
     public static ScheduledPruning start(ConfigRoot root, Supplier<Retention> retention, Duration interval) {
-        long millis = interval.toMillis();
-        if (millis < 1) {
-            throw new IllegalArgumentException("the interval between two prunes is at least 1 ms, not " + interval);
+        if (interval.compareTo(Duration.ofMillis(1)) < 0 || interval.compareTo(Retention.AGE_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    "the interval between two prunes is at least 1 ms and at most a thousand years, not " + interval);
         }
+        long millis = interval.toMillis();
         ScheduledPruning pruning = new ScheduledPruning(root, retention, interval);
         ScheduledFuture<?> unused = pruning.thread.scheduleWithFixedDelay(
                 pruning::run, ThreadLocalRandom.current().nextLong(millis), millis, TimeUnit.MILLISECONDS);

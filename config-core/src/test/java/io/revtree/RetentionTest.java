@@ -1,17 +1,30 @@
 package io.revtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Retention.Rule;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Union of two retentions. */
+/** Limits of a retention, and the union of two. */
 class RetentionTest {
 
     private static final Instant EARLY = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant LATE = Instant.parse("2026-02-01T00:00:00Z");
+
+    @Test
+    void anAgeIsFromASecondToAThousandYears() {
+        for (Duration age : List.of(
+                Duration.ofDays(-30), Duration.ZERO, Duration.ofMillis(30), Duration.ofSeconds(Long.MAX_VALUE))) {
+            assertThatThrownBy(() -> Retention.newerThan(age)).isInstanceOf(IllegalArgumentException.class);
+        }
+        Instant before = Instant.now();
+        assertThat(Retention.newerThan(Duration.ofSeconds(5)).rule("main").since())
+                .isBetween(before.minusSeconds(5), Instant.now().minusSeconds(5));
+    }
 
     @Test
     void aNumberAndATimeAreBothKept() {

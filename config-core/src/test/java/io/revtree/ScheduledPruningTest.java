@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.store.KvStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,34 @@ class ScheduledPruningTest {
             assertThatThrownBy(() -> ScheduledPruning.start(root, () -> LATEST, Duration.ZERO))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("at least 1 ms");
+            for (long seconds : new long[] {-1, Long.MIN_VALUE, Long.MAX_VALUE}) {
+                assertThatThrownBy(() -> ScheduledPruning.start(root, () -> LATEST, Duration.ofSeconds(seconds)))
+                        .isInstanceOf(IllegalArgumentException.class);
+            }
+        }
+    }
+
+    @Test
+    void aRuleWithANegativeAgePrunesNothing() throws InterruptedException {
+        CountDownLatch asked = new CountDownLatch(2);
+        Retention future = Retention.since(Instant.now().minus(Duration.ofDays(-30)));
+        try (KvStore store = Sample.store();
+                ConfigRoot root = ConfigRoot.create(store, Sample.base());
+                CapturedLog log = new CapturedLog()) {
+            Sample.set(root, "1", "2.0");
+            ScheduledPruning pruning = ScheduledPruning.start(
+                    root,
+                    () -> {
+                        asked.countDown();
+                        return future;
+                    },
+                    Duration.ofMillis(5));
+            asked.await();
+            pruning.close();
+            assertThat(root.log()).hasSize(2);
+            assertThat(log.text()).contains("is in the future");
+            assertThatThrownBy(() -> root.previewPrune(LATEST.on("main", future)))
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 }

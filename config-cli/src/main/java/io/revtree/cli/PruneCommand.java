@@ -12,6 +12,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -119,7 +120,9 @@ final class PruneCommand extends StoreCommand {
             retention =
                     retention.on(each.substring(0, colon), lastCommits("--keep", number(each.substring(colon + 1))));
         }
-        return grace == null ? retention : retention.grace(duration(GRACE, grace));
+        return grace == null
+                ? retention
+                : retention.grace(duration(GRACE, grace, Retention::checkGrace, "from 0s to ten years"));
     }
 
     private Retention lastCommits(String option, long count) {
@@ -138,25 +141,31 @@ final class PruneCommand extends StoreCommand {
     }
 
     private Instant instant(String text) {
+        Instant moment;
         try {
-            if (text.matches("\\d{4}-.*")) {
-                return text.contains("T")
-                        ? Instant.parse(text)
-                        : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+            if (!text.matches("\\d{4}-.*")) {
+                return Instant.now().minus(duration(SINCE, text, Retention::checkAge, Text.AGES));
             }
-            return Instant.now().minus(duration(SINCE, text));
+            moment = text.contains("T")
+                    ? Instant.parse(text)
+                    : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
         } catch (DateTimeParseException e) {
             throw usage(SINCE + ", not " + text);
         }
+        if (moment.isAfter(Instant.now())) {
+            throw usage(
+                    "--since " + text + " is in the future; give a time in the past, or --last 1 to drop all history");
+        }
+        return moment;
     }
 
-    private Duration duration(String expected, String text) {
+    private Duration duration(String expected, String text, UnaryOperator<Duration> check, String range) {
         try {
-            return Retention.checkGrace(Text.duration(text));
+            return check.apply(Text.duration(text));
         } catch (NumberFormatException e) {
             throw usage(expected + ", not " + text);
         } catch (IllegalArgumentException e) {
-            throw usage(expected + ", and at most ten years, not " + text);
+            throw usage(expected + ", " + range + ", not " + text);
         }
     }
 }

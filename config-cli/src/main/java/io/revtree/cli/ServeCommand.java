@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.Retention;
 import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
@@ -116,6 +117,7 @@ final class ServeCommand extends StoreCommand {
     @Override
     void run(Output out) {
         String name = author.name(terminal());
+        Duration age = retention == null ? null : age(retention);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 JvmGcMetrics pauses = new JvmGcMetrics();
@@ -126,8 +128,8 @@ final class ServeCommand extends StoreCommand {
                     .store(tree.store())
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));
-            if (retention != null) {
-                settings.retention(age(retention));
+            if (age != null) {
+                settings.retention(age);
             }
             int colon = address.lastIndexOf(':');
             settings.port(port(address.substring(colon + 1)));
@@ -170,9 +172,10 @@ final class ServeCommand extends StoreCommand {
 
     private Duration age(String text) {
         try {
-            return Text.duration(text);
-        } catch (NumberFormatException e) {
-            throw usage("--retention must be a number followed by d, h, m or s, such as 30d, not " + text);
+            return Retention.checkAge(Text.duration(text));
+        } catch (IllegalArgumentException e) {
+            throw usage("--retention must be a number followed by d, h, m or s, such as 30d, " + Text.AGES + ", not "
+                    + text);
         }
     }
 

@@ -8,6 +8,9 @@ import java.util.regex.Pattern;
 /** Phrases that several messages of the command line share, and forms that several options have. */
 final class Text {
 
+    /** The ages up to which commits can be kept. */
+    static final String AGES = "from 1s to a thousand years";
+
     private static final Pattern UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     private Text() {}

@@ -25,6 +25,17 @@ class CleaningTest {
     }
 
     @Test
+    void anAgeThatWouldKeepNothingOrHasNoBeginningIsRefused() {
+        CommandLineRun cli = new CommandLineRun(folder); // without a tree, so that no server starts
+        for (String age : List.of("-30d", "0d", "0s", "99999999999999d", "9223372036854775807d", "")) {
+            cli.run("prune", "--since=" + age).fails(2, "--since", "30d");
+            cli.run("serve", "--retention=" + age).fails(2, "--retention", "30d");
+        }
+        cli.run("prune", "--since", "2999-01-01").fails(2, "--since", "future");
+        cli.run("prune", "--grace=-1s").fails(2, "--grace");
+    }
+
+    @Test
     void logShowsWhereCommitsWerePruned() {
         CommandLineRun cli = tree();
         String old = cli.run("log", "--long").lines().get(3).split("\t", -1)[0];
