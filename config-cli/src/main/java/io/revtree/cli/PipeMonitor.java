@@ -1,80 +1,56 @@
 package io.revtree.cli;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Monitor that notices when the reader of stdout ends, although nothing is written. The JDK cannot see this. On Linux, a
- * pipe without a reader cannot be opened for writing: the attempt waits for a reader. Elsewhere the monitor notices
- * nothing.
+ * Monitor that notices when the reader of stdout ends, although nothing is written. The system tells that only to
+ * {@code poll}, which Java cannot call for stdout. GNU {@code tail -f} calls it, and ends by SIGPIPE when its stdout has
+ * no reader; so the monitor is a {@code tail} that shares stdout and has nothing to print. Without that program, the
+ * monitor notices nothing.
  */
-final class PipeMonitor {
+final class PipeMonitor implements AutoCloseable {
 
     private static final Path STDOUT = Path.of("/proc/self/fd/1");
-    private static final long INTERVAL_MILLIS = 250;
 
-    /** Checks in a row that must find an attempt still waiting, so that a busy machine ends nothing. */
-    private static final int CHECKS = 8;
+    /** The exit code of a process that SIGPIPE has ended. */
+    private static final int BROKEN_PIPE = 128 + 13;
 
-    private final AtomicLong attempts = new AtomicLong();
-
-    private PipeMonitor() {}
+    private final @Nullable Process tail = startTail();
 
     /** Calls an action in another thread once nobody reads stdout any more. Does nothing if stdout is not a pipe. */
-    static void onReaderGone(Runnable action) {
-        if (isPipe()) {
-            PipeMonitor monitor = new PipeMonitor();
-            start(monitor::open, "revtree-pipe");
-            start(() -> monitor.check(action), "revtree-reader");
+    void onReaderGone(Runnable action) {
+        if (tail != null) {
+            var unused = tail.onExit().thenAccept(ended -> {
+                if (ended.exitValue() == BROKEN_PIPE) {
+                    action.run();
+                }
+            });
         }
     }
 
-    private static boolean isPipe() {
+    private static @Nullable Process startTail() {
         try {
-            return Files.readSymbolicLink(STDOUT).toString().startsWith("pipe:");
+            if (!Files.readSymbolicLink(STDOUT).toString().startsWith("pipe:")) {
+                return null;
+            }
+            // With --pid it does not keep the pipe open if this process is killed.
+            return new ProcessBuilder(
+                            "tail", "-f", "--pid=" + ProcessHandle.current().pid(), "/dev/null")
+                    .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
         } catch (IOException | UnsupportedOperationException e) {
-            return false;
+            return null;
         }
     }
 
-    private static void start(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private void open() {
-        try {
-            while (true) {
-                FileChannel.open(STDOUT, StandardOpenOption.WRITE).close();
-                attempts.incrementAndGet();
-                TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
-            }
-        } catch (IOException | InterruptedException e) {
-            attempts.set(-1); // This system does not tell.
-        }
-    }
-
-    private void check(Runnable action) {
-        long seen = 0;
-        int waiting = 0;
-        try {
-            while (seen >= 0 && waiting < CHECKS) {
-                TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
-                long made = attempts.get();
-                waiting = made == seen ? waiting + 1 : 0;
-                seen = made;
-            }
-            if (seen >= 0) {
-                action.run();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    @Override
+    public void close() {
+        if (tail != null) {
+            tail.destroy();
         }
     }
 }

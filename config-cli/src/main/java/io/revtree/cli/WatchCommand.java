@@ -21,8 +21,9 @@ import picocli.CommandLine.Parameters;
                     + " skipped_from is then the last commit before the gap. A line of kind STATE is a node in its"
                     + " current state. A line of kind RESYNC ends the current state, which replaces everything that"
                     + " was printed before.",
-            "The command ends with Ctrl-C, or when the reader of its output ends. Commits of the process that writes to"
-                    + " a RocksDB store appear within a second."
+            "The command ends with Ctrl-C, or when the reader of its output ends: at once on Linux with GNU tail,"
+                    + " elsewhere at the next line. Commits of the process that writes to a RocksDB store appear within"
+                    + " a second."
         },
         footer = {
             "",
@@ -65,15 +66,16 @@ final class WatchCommand extends StoreCommand {
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 OpenTree tree = openToWatch(new WatchWarnings(this::note))) {
             tree.root().checkPattern(pattern);
-            PipeMonitor.onReaderGone(end::end);
             EventLines lines = new EventLines(pattern, tree.json(), out, limit == null ? Long.MAX_VALUE : limit);
-            try (Registration registration = register(
-                    tree.root(),
-                    event -> end.unlessFails(() -> {
-                        if (!lines.print(event)) {
-                            end.end();
-                        }
-                    }))) {
+            try (PipeMonitor pipe = new PipeMonitor();
+                    Registration registration = register(
+                            tree.root(),
+                            event -> end.unlessFails(() -> {
+                                if (!lines.print(event)) {
+                                    end.end();
+                                }
+                            }))) {
+                pipe.onReaderGone(end::end);
                 end.await(registration);
             }
         }

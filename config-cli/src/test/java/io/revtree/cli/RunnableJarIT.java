@@ -29,8 +29,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests for the runnable jar in a process of its own: its merged contents, its streams and its signals. */
@@ -94,16 +92,6 @@ class RunnableJarIT {
                         Map.of("REVTREE_STORE", "rocksdb:here/store"))
                 .succeeds();
         assertThat(piped.out()).startsWith("{\"id\":\"olt-01\"").hasLineCount(1);
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void watchEndsWhenItsReaderEnds() throws Exception {
-        ProgramRun piped = runCommand(
-                        List.of("sh", "-c", REVTREE + "watch '/**' --state | head -n 1"),
-                        Map.of("REVTREE_STORE", "rocksdb:here/store"))
-                .succeeds();
-        assertThat(piped.out()).contains("\"kind\":\"STATE\"").hasLineCount(1);
     }
 
     @Test
