@@ -1,9 +1,7 @@
 package io.revtree.cli;
 
-import io.revtree.store.StoreUrl;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -25,16 +23,15 @@ import picocli.CommandLine.Parameters;
         })
 final class BackupCommand extends StoreCommand {
 
-    private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*"); // C:\\backup is a folder
-
     @Parameters(paramLabel = "FOLDER", description = "The folder for the backup; it must be new or empty.")
     private String folder = "";
 
     @Override
     void run(Output out) {
-        if (URL.matcher(folder).matches() && Files.notExists(Path.of(folder))) {
-            throw usage(folder + " is the URL of a store, not a folder; use copy --to " + folder);
+        if (StoreUrls.isUrl(folder) && Files.notExists(Path.of(folder))) {
+            throw usage(folder + " is the URL of a store, not a folder; use copy --to " + folder
+                    + ", or write ./ before a folder of this name");
         }
-        CopyCommand.copy(urlToRead(), "rocksdb:" + StoreUrl.encode(folder), terminal(), out);
+        CopyCommand.copy(urlToRead(), StoreUrls.ofFolder(folder), terminal(), out);
     }
 }

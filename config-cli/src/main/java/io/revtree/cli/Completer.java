@@ -172,7 +172,7 @@ final class Completer {
         if (url.isEmpty()) {
             return List.of();
         }
-        String reading = StoreCommand.withOption(url, "readonly", "true");
+        String reading = StoreUrls.withOption(url, "readonly", "true");
         try (OpenTree tree = OpenTree.load(reading, options.getOrDefault("--branch", "main"), "")) {
             return plain(word, names.apply(tree));
         }

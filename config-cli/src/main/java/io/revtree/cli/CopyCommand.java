@@ -36,7 +36,7 @@ final class CopyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Output out = new Output(revtree.terminal().out());
-        copy(StoreCommand.withOption(from, "readonly", "true"), to, revtree.terminal(), out);
+        copy(StoreUrls.withOption(from, "readonly", "true"), StoreUrls.notFolder(to), revtree.terminal(), out);
         out.flush();
         return 0;
     }

@@ -3,11 +3,9 @@ package io.revtree.cli;
 import io.revtree.ConfigObserver;
 import io.revtree.MergeConflictException;
 import io.revtree.store.InvalidStoreUrlException;
-import io.revtree.store.KvStoreProvider;
 import io.revtree.store.StoreUrl;
 import java.io.OutputStream;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -146,7 +144,7 @@ abstract class StoreCommand implements Callable<Integer> {
             throw usage(
                     "no store was given; use --store URL, such as --store rocksdb:./inventory, or set REVTREE_STORE");
         }
-        return url;
+        return StoreUrls.notFolder(url);
     }
 
     /** Returns the branch to work on. */
@@ -191,22 +189,8 @@ abstract class StoreCommand implements Callable<Integer> {
 
     private String with(String name, String value) {
         String url = url();
-        String opened = withOption(url, name, value);
+        String opened = StoreUrls.withOption(url, name, value);
         appended = opened.substring(url.length());
         return opened;
-    }
-
-    /** Returns the URL with an option added, unless the store has no such option or the URL already contains it. */
-    static String withOption(String url, String name, String value) {
-        StoreUrl parsed = StoreUrl.parse(url);
-        boolean known = ServiceLoader.load(KvStoreProvider.class, KvStoreProvider.class.getClassLoader()).stream()
-                .map(ServiceLoader.Provider::get)
-                .filter(provider -> provider.schemes().contains(parsed.scheme()))
-                .flatMap(provider -> provider.options().stream())
-                .anyMatch(option -> option.name().equals(name));
-        if (!known || parsed.optionNames().contains(name)) {
-            return url;
-        }
-        return url + (parsed.optionNames().isEmpty() ? "?" : "&") + name + "=" + value;
     }
 }

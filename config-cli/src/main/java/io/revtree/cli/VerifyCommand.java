@@ -101,7 +101,7 @@ final class VerifyCommand extends StoreCommand {
 
     private Verification repair(String from) {
         try (KvStore store = KvStores.open(dryRun ? urlToRead() : url());
-                KvStore other = KvStores.open(withOption(from, "readonly", "true"))) {
+                KvStore other = KvStores.open(StoreUrls.withOption(from, "readonly", "true"))) {
             return dryRun
                     ? ConfigRoot.previewRepair(store, other, progress())
                     : ConfigRoot.repair(store, other, progress());

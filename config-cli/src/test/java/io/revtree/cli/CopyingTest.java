@@ -89,6 +89,25 @@ class CopyingTest {
     }
 
     @Test
+    void aNameWithAColonIsNotTakenForAUrl() {
+        assertThat(List.of("backup-2026-01-31T12:00:00", "at:noon", "C:\\backup", "./redis:x", "redis"))
+                .noneMatch(StoreUrls::isUrl);
+        assertThat(List.of("rocksdb:x", "Redis://localhost", "memory:", "s3://bucket"))
+                .allMatch(StoreUrls::isUrl);
+    }
+
+    @Test
+    void aFolderInThePlaceOfAUrlIsToldItsUrl() {
+        CommandLineRun cli = new CommandLineRun(folder).initSmall();
+        String store = cli.store().toString();
+        String advice = "is a folder, not the URL of a store; write rocksdb:";
+        cli.run("log", "--store", store).fails(2, advice);
+        cli.run("copy", "--from", store, "--to", target()).fails(2, advice);
+        cli.run("copy", "--from", "rocksdb:" + store, "--to", folder.toString()).fails(2, advice);
+        cli.run("verify", "--repair-from", store).fails(2, advice);
+    }
+
+    @Test
     void aTargetThatHoldsATreeIsRefused() {
         CommandLineRun cli = new CommandLineRun(folder).initSmall();
         assertThat(copy(cli).code()).isZero();

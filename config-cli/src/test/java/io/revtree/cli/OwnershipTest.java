@@ -31,11 +31,11 @@ class OwnershipTest {
 
     @Test
     void anOptionInTheUrlIsNotOverridden() {
-        assertThat(StoreCommand.withOption("rocksdb:x", "readonly", "true")).isEqualTo("rocksdb:x?readonly=true");
-        assertThat(StoreCommand.withOption("rocksdb:x?cache=1MiB", "readonly", "true"))
+        assertThat(StoreUrls.withOption("rocksdb:x", "readonly", "true")).isEqualTo("rocksdb:x?readonly=true");
+        assertThat(StoreUrls.withOption("rocksdb:x?cache=1MiB", "readonly", "true"))
                 .isEqualTo("rocksdb:x?cache=1MiB&readonly=true");
-        assertThat(StoreCommand.withOption("rocksdb:x?readonly=false", "readonly", "true"))
+        assertThat(StoreUrls.withOption("rocksdb:x?readonly=false", "readonly", "true"))
                 .isEqualTo("rocksdb:x?readonly=false");
-        assertThat(StoreCommand.withOption("memory:x", "readonly", "true")).isEqualTo("memory:x");
+        assertThat(StoreUrls.withOption("memory:x", "readonly", "true")).isEqualTo("memory:x");
     }
 }
