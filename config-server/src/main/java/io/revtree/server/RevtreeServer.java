@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -340,11 +339,12 @@ public final class RevtreeServer implements AutoCloseable {
         /**
          * Prunes old commits and collects garbage while the server runs, as {@link ScheduledPruning} does.
          *
-         * @param age how old commits may become
+         * @param age how old commits may become, from one second to a thousand years
          * @return this builder
+         * @throws IllegalArgumentException if the age is out of this range
          */
         public Builder retention(Duration age) {
-            retention = age;
+            retention = Retention.checkAge(age);
             return this;
         }
 
@@ -428,8 +428,7 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         private ScheduledPruning pruning(Duration age) {
-            return ScheduledPruning.start(
-                    root, () -> Retention.since(Instant.now().minus(age)), PRUNING_INTERVAL);
+            return ScheduledPruning.start(root, () -> Retention.newerThan(age), PRUNING_INTERVAL);
         }
 
         private List<ConnectionFactory> protocols(HttpConfiguration http) throws IOException {

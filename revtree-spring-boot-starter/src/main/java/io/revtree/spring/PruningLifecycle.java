@@ -4,7 +4,6 @@ import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.ScheduledPruning;
 import java.time.Duration;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
@@ -23,7 +22,12 @@ final class PruningLifecycle implements SmartLifecycle {
     @Override
     public synchronized void start() {
         if (rules.commits() != null || rules.age() != null) {
-            pruning = ScheduledPruning.start(root, this::retention, rules.interval());
+            try {
+                Retention unused = retention(); // a wrong rule stops the start, instead of each prune in the background
+                pruning = ScheduledPruning.start(root, this::retention, rules.interval());
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("revtree.retention: " + e.getMessage(), e);
+            }
         }
     }
 
@@ -35,7 +39,7 @@ final class PruningLifecycle implements SmartLifecycle {
             retention = retention.or(Retention.lastCommits(commits));
         }
         if (age != null) {
-            retention = retention.or(Retention.since(Instant.now().minus(age)));
+            retention = retention.or(Retention.newerThan(age));
         }
         return retention.grace(rules.grace());
     }

@@ -118,6 +118,17 @@ class RevtreeAutoConfigurationTest {
                 });
     }
 
+    @Test
+    void aRetentionOutOfRangeStopsTheStart() {
+        for (String wrong : new String[] {"age=-30d", "age=0s", "age=30", "commits=0", "grace=-1h", "interval=0s"}) {
+            application
+                    .withPropertyValues("revtree.retention.commits=5", "revtree.retention." + wrong)
+                    .run(context -> assertThat(context.getStartupFailure())
+                            .as(wrong)
+                            .hasStackTraceContaining("revtree.retention: "));
+        }
+    }
+
     private static String explanation(ApplicationContextRunner runner) {
         String[] found = {""};
         runner.run(context -> {
