@@ -368,6 +368,22 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Creates or moves a tag, unless others have set it meanwhile. Check and change are one step, also between
+     * processes.
+     *
+     * @param name the name of the tag
+     * @param expected the commit that the tag must name; null if there must be no such tag
+     * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
+     * @return whether the tag was as expected, and so was set
+     * @throws InvalidNameException if a tag cannot have this name
+     * @throws RevisionNotFoundException if there is no such revision
+     */
+    public boolean compareAndSetTag(String name, @Nullable CommitId expected, String revision) {
+        Repository repository = repository();
+        return repository.compareAndSetTag(name, expected == null ? null : expected.blob(), repository.find(revision));
+    }
+
+    /**
      * Returns all tags.
      *
      * @return the tagged commits by the names of the tags
@@ -396,6 +412,17 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public void deleteTag(String name, Duration grace) {
         repository().deleteTag(name, grace);
+    }
+
+    /**
+     * Deletes a tag as {@link #deleteTag(String)} does, unless others have moved it meanwhile.
+     *
+     * @param name the name of the tag
+     * @param expected the commit that the tag must name
+     * @return whether there was such a tag, which was deleted
+     */
+    public boolean compareAndDeleteTag(String name, CommitId expected) {
+        return repository().compareAndDeleteTag(name, expected.blob());
     }
 
     /**
@@ -452,11 +479,32 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws InvalidNameException if it is the branch of this root
      */
     public void deleteBranch(String name, Duration grace) {
+        refuseOwnBranch(name);
+        branches.delete(name, grace);
+        watches().unfollow(name);
+    }
+
+    /**
+     * Deletes a branch as {@link #deleteBranch(String)} does, unless others have committed to it meanwhile.
+     *
+     * @param name the name of the branch
+     * @param expected the commit that must be its head
+     * @return whether there was such a branch, which was deleted
+     * @throws InvalidNameException if it is the branch of this root
+     */
+    public boolean compareAndDeleteBranch(String name, CommitId expected) {
+        refuseOwnBranch(name);
+        boolean deleted = branches.compareAndDelete(name, expected.blob());
+        if (deleted) {
+            watches().unfollow(name);
+        }
+        return deleted;
+    }
+
+    private void refuseOwnBranch(String name) {
         if (name.equals(name())) {
             throw new InvalidNameException("'" + name + "' is the branch in use; switch to another branch first");
         }
-        branches.delete(name, grace);
-        watches().unfollow(name);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.RefName;
 import io.revtree.repository.Repository;
+import io.revtree.store.BlobId;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -101,11 +102,21 @@ public final class Branches {
      * @throws RevisionNotFoundException if there is none
      */
     public void delete(String name, Duration grace) {
-        boolean deleted =
-                RefName.allowed(name) && repository.refs().delete(HeadRef.PREFIX + name, Retention.checkGrace(grace));
+        boolean deleted = RefName.allowed(name)
+                && repository.refs().delete(HeadRef.PREFIX + name, null, Retention.checkGrace(grace));
         open.remove(name);
         if (!deleted) {
             throw new RevisionNotFoundException("there is no branch '" + RefName.shown(name) + "'");
         }
+    }
+
+    /** Deletes a branch; returns false if there is none whose head is the expected commit. */
+    public boolean compareAndDelete(String name, BlobId expected) {
+        boolean deleted =
+                RefName.allowed(name) && repository.refs().delete(HeadRef.PREFIX + name, expected, Retention.GRACE);
+        if (deleted) {
+            open.remove(name);
+        }
+        return deleted;
     }
 }

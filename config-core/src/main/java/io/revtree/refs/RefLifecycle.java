@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -147,22 +148,38 @@ public final class RefLifecycle {
      * @param grace how long the previous commit is kept
      */
     public void tag(String name, CommitObject commit, Duration grace) {
+        boolean unused = tag(name, commit, grace, null);
+    }
+
+    /**
+     * Sets a tag to a commit, if what it names fulfils a condition at that moment.
+     *
+     * @param grace how long the previous commit is kept
+     * @param condition gets the commit of the tag, or null if there is no tag; null to set the tag in any case
+     * @return false if the condition does not hold
+     */
+    public boolean tag(
+            String name, CommitObject commit, Duration grace, @Nullable Predicate<@Nullable BlobId> condition) {
         String ref = TagRef.PREFIX + name;
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] held = store.readRef(ref);
             TagRef current = held == null ? null : TagRef.parse(ref, held);
             BlobId previous = current == null ? null : current.commit();
+            if (condition != null && !condition.test(previous)) {
+                return false;
+            }
             if (current != null && current.pending() == null && commit.id().equals(previous)) {
-                return;
+                return true;
             }
             Supplier<byte[]> values =
                     () -> TagRef.pending(previous, commit.id(), fromNow(Duration.ZERO) + PENDING_MICROS)
                             .value();
             byte[] pending = held == null ? writer.create(ref, values) : moved(ref, held, values.get());
-            if (pending != null) {
-                validateTag(ref, pending, previous, commit, grace);
-                return;
+            // Whoever replaced the pending value has seen the previous commit too, so only one condition may count as
+            // met.
+            if (pending != null && (validateTag(ref, pending, previous, commit, grace) || condition == null)) {
+                return true;
             }
         }
         throw new ContentionException(
@@ -173,7 +190,8 @@ public final class RefLifecycle {
         return writer.move(ref, held, next) ? next : null;
     }
 
-    private void validateTag(
+    /** Returns false if someone else has replaced the pending value. */
+    private boolean validateTag(
             String ref, byte[] pending, @Nullable BlobId previous, CommitObject commit, Duration grace) {
         try {
             admit(commit, true);
@@ -188,8 +206,9 @@ public final class RefLifecycle {
         if (previous != null) {
             marker.disturb();
         }
-        writer.move(ref, pending, TagRef.valid(commit.id()).value());
+        boolean isValid = writer.move(ref, pending, TagRef.valid(commit.id()).value());
         removeIfKept(previous, expiring);
+        return isValid;
     }
 
     /**
@@ -256,16 +275,17 @@ public final class RefLifecycle {
     }
 
     /**
-     * Deletes the ref of a branch or a tag; returns false if there is none.
+     * Deletes the ref of a branch or a tag; returns false if there is none, or it names another commit than expected.
      *
+     * @param expected the commit that the ref must name; null for any
      * @param grace how long its commit is kept
      */
-    public boolean delete(String ref, Duration grace) {
+    public boolean delete(String ref, @Nullable BlobId expected, Duration grace) {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] held = store.readRef(ref);
             BlobId previous = held == null ? null : named(ref, held);
-            if (held == null || previous == null) {
+            if (held == null || previous == null || (expected != null && !expected.equals(previous))) {
                 return false;
             }
             boolean isBranch = ref.startsWith(HeadRef.PREFIX);

@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -156,6 +157,21 @@ public final class Repository {
     }
 
     /**
+     * Sets a tag to a commit; returns false if the tag does not name the expected one.
+     *
+     * @param expected null if there must be no such tag
+     * @throws PrunedRevisionException if the commit was pruned
+     */
+    public boolean compareAndSetTag(String name, @Nullable BlobId expected, CommitObject commit) {
+        return refs.tag(RefName.check(name), commit, Retention.GRACE, named -> Objects.equals(named, expected));
+    }
+
+    /** Deletes a tag; returns false if there is none that names the expected commit. */
+    public boolean compareAndDeleteTag(String name, BlobId expected) {
+        return RefName.allowed(name) && refs.delete(TagRef.PREFIX + name, expected, Retention.GRACE);
+    }
+
+    /**
      * Keeps a commit for a limited time, or until the registration is closed.
      *
      * @throws PrunedRevisionException if the commit was pruned
@@ -224,7 +240,7 @@ public final class Repository {
      * @throws RevisionNotFoundException if there is none
      */
     public void deleteTag(String name, Duration grace) {
-        if (!RefName.allowed(name) || !refs.delete(TagRef.PREFIX + name, Retention.checkGrace(grace))) {
+        if (!RefName.allowed(name) || !refs.delete(TagRef.PREFIX + name, null, Retention.checkGrace(grace))) {
             throw new RevisionNotFoundException("there is no tag '" + RefName.shown(name) + "'");
         }
     }
