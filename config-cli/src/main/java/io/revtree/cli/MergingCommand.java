@@ -24,15 +24,19 @@ abstract class MergingCommand extends CommitCommand {
             @Override
             public @Nullable Commit make(OpenTree tree, ConfigBranch branch) {
                 CommitId before = branch.head().commit().id();
-                Commit commit = commit(branch, taken.in(branch.head()));
+                Commit commit = commit(branch, decide(branch, taken));
                 return commit.id().equals(before) ? null : commit;
             }
 
             @Override
             public ConfigPreview preview(OpenTree tree, ConfigBranch branch) {
-                return MergingCommand.this.preview(branch, taken.in(branch.head()));
+                return MergingCommand.this.preview(branch, decide(branch, taken));
             }
         };
+    }
+
+    private Function<Conflict, MergeChoice> decide(ConfigBranch branch, ConflictChoices taken) {
+        return taken.in(branch.head(), () -> preview(branch, conflict -> MergeChoice.LEAVE));
     }
 
     @Override

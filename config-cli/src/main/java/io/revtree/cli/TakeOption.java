@@ -14,7 +14,8 @@ final class TakeOption {
             names = "--take",
             paramLabel = "SIDE[:PATH]",
             description = "Decide conflicts: ours keeps what the branch has, theirs takes the other value. With a path,"
-                    + " only those at PATH and below it; the longest path decides. Repeatable.")
+                    + " only those at PATH and below it; the longest path decides, and one without a conflict is refused."
+                    + " Repeatable.")
     private List<String> choices = List.of();
 
     ConflictChoices parse() {

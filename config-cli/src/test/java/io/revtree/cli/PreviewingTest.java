@@ -93,6 +93,19 @@ class PreviewingTest {
     }
 
     @Test
+    void aTakeThatDecidesNothingIsRefused() {
+        branches();
+        String head = newest();
+        for (String command : List.of("merge rollout", "cherry-pick rollout", "revert rollout")) {
+            List<String> words = List.of((command + " --take ours --take theirs:/devices/OLT-1").split(" ", -1));
+            for (String option : List.of("--dry-run", "--message=m")) {
+                revtree.run(with(words, option)).fails(1, "theirs:/devices/OLT-1 decides nothing", "/devices/olt-1");
+            }
+        }
+        assertThat(newest()).isEqualTo(head);
+    }
+
+    @Test
     void takeNeedsASideAndAPathThatCanBe() {
         revtree.run("merge", "main", "--take", "mine").fails(2, "--take mine does not name a side", "theirs:PATH");
         revtree.run("merge", "main", "--take", "ours:/devcies").fails(1, "/devcies", "devices");

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigPath;
+import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
@@ -15,6 +16,7 @@ import io.revtree.RevisionId;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,12 +52,16 @@ record ConflictParameters(List<String> take, @Nullable String onto) {
         ConfigSnapshot head = branch.refresh();
         return transaction.rebase(
                 onto == null ? head.commit().id().toString() : onto,
-                ConflictChoices.parse(take).in(head));
+                ConflictChoices.parse(take).in(head, transaction::preview));
     }
 
-    /** Limits the decisions of a merge into a branch to the places that are still as they were in {@code onto}. */
-    Function<Conflict, MergeChoice> limit(
-            Function<Conflict, MergeChoice> decide, ConfigRoot root, ConfigBranch branch) {
+    /**
+     * Returns the decisions of a merge into a branch, for the places that are still as they were in {@code onto}.
+     *
+     * @param undecided previews the merge without choices
+     */
+    Function<Conflict, MergeChoice> decide(ConfigRoot root, ConfigBranch branch, Supplier<ConfigPreview> undecided) {
+        Function<Conflict, MergeChoice> decide = ConflictChoices.parse(take).in(branch.head(), undecided);
         if (onto == null) {
             return decide;
         }

@@ -1,7 +1,9 @@
 package io.revtree.server;
 
+import io.revtree.Commit;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
-import io.revtree.ConflictChoices;
 import io.revtree.MergeChoice;
 import java.util.function.Function;
 
@@ -36,24 +38,10 @@ final class MergeResource {
         }
         Preconditions.refuse(
                 call, "changes by others are merged, or are conflicts; POST /v1/commits has base and require");
-        Function<Conflict, MergeChoice> decide = choices.limit(
-                ConflictChoices.parse(choices.take()).in(tree.root().head()), tree.root(), tree.branch(call));
         return switch (action) {
-            case "merge" ->
-                committer.make(
-                        call,
-                        branch -> branch.merge(revision, decide),
-                        branch -> branch.previewMerge(revision, decide));
-            case "revert" ->
-                committer.make(
-                        call,
-                        branch -> branch.revert(revision, decide),
-                        branch -> branch.previewRevert(revision, decide));
-            default ->
-                committer.make(
-                        call,
-                        branch -> branch.cherryPick(revision, decide),
-                        branch -> branch.previewCherryPick(revision, decide));
+            case "merge" -> make(call, revision, choices, ConfigBranch::merge, ConfigBranch::previewMerge);
+            case "revert" -> make(call, revision, choices, ConfigBranch::revert, ConfigBranch::previewRevert);
+            default -> make(call, revision, choices, ConfigBranch::cherryPick, ConfigBranch::previewCherryPick);
         };
     }
 
@@ -69,5 +57,21 @@ final class MergeResource {
                 call,
                 base,
                 transaction -> (choices.isGiven() ? transaction : transaction.require(path)).restore(path, revision));
+    }
+
+    private CommitOutcome make(
+            Call call, String revision, ConflictParameters choices, Merging<Commit> commit, Merging<ConfigPreview> preview) {
+        Function<ConfigBranch, Function<Conflict, MergeChoice>> decide = branch ->
+                choices.decide(tree.root(), branch, () -> preview.apply(branch, revision, conflict -> MergeChoice.LEAVE));
+        return committer.make(
+                call,
+                branch -> commit.apply(branch, revision, decide.apply(branch)),
+                branch -> preview.apply(branch, revision, decide.apply(branch)));
+    }
+
+    /** A method of a branch that merges the changes of a revision, or previews that. */
+    @FunctionalInterface
+    private interface Merging<R> {
+        R apply(ConfigBranch branch, String revision, Function<Conflict, MergeChoice> decide);
     }
 }
