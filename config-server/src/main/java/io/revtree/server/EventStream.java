@@ -36,6 +36,7 @@ final class EventStream implements ConfigListener {
     private final Response response;
     private final Callback callback;
     private final Set<EventStream> streams;
+    private volatile boolean isBranchDeleted;
 
     // Guarded by this.
     private final Queue<byte[]> pending = new ArrayDeque<>();
@@ -145,6 +146,16 @@ final class EventStream implements ConfigListener {
         end(null);
     }
 
+    ConfigBranch branch() {
+        return branch;
+    }
+
+    /** Ends the stream as {@link #close()} does, and tells the client that the branch was deleted. */
+    void closeDeleted() {
+        isBranchDeleted = true;
+        close();
+    }
+
     /** Ends a watch. Not while this stream is locked, since that waits for a call of {@link #changed}. */
     private static void close(@Nullable Registration watch) {
         if (watch != null) {
@@ -211,10 +222,12 @@ final class EventStream implements ConfigListener {
             watch = null;
         }
         streams.remove(this);
-        if (broken == null) {
-            callback.succeeded();
-        } else {
+        if (broken != null) {
             callback.failed(broken);
+        } else if (isBranchDeleted) {
+            format.endDeleted(branch.name(), response, callback);
+        } else {
+            callback.succeeded();
         }
         close(open);
     }

@@ -8,6 +8,8 @@ import io.revtree.Skipped;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.WatchEvent;
 import java.util.List;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 
 /** Events as messages of a gRPC call. */
 record GrpcEvents() implements EventFormat {
@@ -16,6 +18,11 @@ record GrpcEvents() implements EventFormat {
     public byte[] position(CommitId commit) {
         return GrpcCall.frame(
                 WatchEvent.newBuilder().setPosition(commit.toString()).build());
+    }
+
+    @Override
+    public void endDeleted(String branch, Response response, Callback callback) {
+        GrpcReply.fail(WatchResource.deleted(branch), response.getRequest(), response, callback);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import com.google.gson.JsonPrimitive;
 import com.google.gson.stream.JsonWriter;
 import io.revtree.CommitId;
 import io.revtree.Committed;
@@ -11,6 +12,8 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 
 /** Events as browsers read them: a name, the commit as the id, and JSON. */
 record ServerSentEvents(Supplier<TreeJson> json) implements EventFormat {
@@ -18,6 +21,12 @@ record ServerSentEvents(Supplier<TreeJson> json) implements EventFormat {
     @Override
     public byte[] position(CommitId commit) {
         return ("id: " + commit + "\n\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void endDeleted(String branch, Response response, Callback callback) {
+        String event = "event: deleted\ndata: {\"branch\":" + new JsonPrimitive(branch) + "}\n\n";
+        response.write(true, StandardCharsets.UTF_8.encode(event), callback);
     }
 
     @Override

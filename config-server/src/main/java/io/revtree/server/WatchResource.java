@@ -3,9 +3,15 @@ package io.revtree.server;
 import io.revtree.CommitId;
 import io.revtree.ConfigBranch;
 import io.revtree.FaultKind;
+import io.revtree.PrunedRevisionException;
+import io.revtree.RevisionNotFoundException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -19,11 +25,22 @@ final class WatchResource implements AutoCloseable {
 
     private static final int STREAMS_MAX = 10_000;
 
+    /** The longest time between two looks at whether the watched branches exist; any process can delete one. */
+    private static final long CHECK_MILLIS_MAX = 1_000;
+
     private final ServedTree tree;
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final SharedEvents events = new SharedEvents();
     private final EventFormat texts;
     private final EventFormat messages = new GrpcEvents();
+
+    /** A thread of its own, since a slow store must not hold up the server's timers. */
+    private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread thread = new Thread(work, "revtree-watched-branches");
+        thread.setDaemon(true);
+        return thread;
+    });
+
     private volatile boolean isClosed;
 
     WatchResource(ServedTree tree) {
@@ -33,14 +50,44 @@ final class WatchResource implements AutoCloseable {
 
     /** Sends heart-beats from now on, with this time between them. */
     void start(Scheduler scheduler, long millis) {
+        long pause = Math.min(millis, CHECK_MILLIS_MAX);
+        var unused = checks.scheduleWithFixedDelay(this::closeDeleted, pause, pause, TimeUnit.MILLISECONDS);
+        scheduleBeat(scheduler, millis);
+    }
+
+    private void scheduleBeat(Scheduler scheduler, long millis) {
         scheduler.schedule(() -> beat(scheduler, millis), millis, TimeUnit.MILLISECONDS);
     }
 
     private void beat(Scheduler scheduler, long millis) {
         if (!isClosed) {
             streams.forEach(EventStream::beat);
-            start(scheduler, millis);
+            scheduleBeat(scheduler, millis);
         }
+    }
+
+    /** Ends the streams whose branch was deleted, of which the library tells its listeners nothing. */
+    private void closeDeleted() {
+        Map<String, Boolean> deleted = new HashMap<>();
+        for (EventStream stream : List.copyOf(streams)) {
+            if (deleted.computeIfAbsent(stream.branch().name(), name -> isDeleted(stream.branch()))) {
+                stream.closeDeleted();
+            }
+        }
+    }
+
+    private static boolean isDeleted(ConfigBranch branch) {
+        try {
+            var unused = branch.refresh();
+            return false;
+        } catch (RuntimeException e) { // a watch outlasts other faults, such as a store that is away
+            return e instanceof RevisionNotFoundException && !(e instanceof PrunedRevisionException);
+        }
+    }
+
+    /** Returns the fault for a watch of a branch that was deleted. */
+    static HttpFault deleted(String branch) {
+        return new HttpFault(404, FaultKind.NOT_FOUND, "branch '" + branch + "' was deleted; watch another one");
     }
 
     /**
@@ -72,7 +119,10 @@ final class WatchResource implements AutoCloseable {
         call.parameters().refuseOthers();
         ConfigBranch branch = name == null ? tree.root() : tree.root().branch(name);
         branch.checkPattern(pattern);
-        CommitId start = start(branch, resumed == null ? from : resumed);
+        if (name != null && isDeleted(branch)) {
+            throw deleted(name);
+        }
+        CommitId start = start(branch, resumed == null || resumed.isEmpty() ? from : resumed);
         if (isClosed || streams.size() >= STREAMS_MAX) {
             throw new HttpFault(503, FaultKind.TRY_AGAIN, "the server takes no more watches for now; try again");
         }
@@ -89,7 +139,7 @@ final class WatchResource implements AutoCloseable {
     }
 
     private CommitId start(ConfigBranch branch, @Nullable String from) {
-        if (from == null) {
+        if (from == null || from.isEmpty()) {
             return branch.refresh().commit().id();
         }
         try {
@@ -108,6 +158,7 @@ final class WatchResource implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        checks.shutdown();
         List.copyOf(streams).forEach(EventStream::close);
     }
 }
