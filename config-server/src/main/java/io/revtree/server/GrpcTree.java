@@ -3,6 +3,7 @@ package io.revtree.server;
 import com.google.protobuf.Any;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.revtree.Commit;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigPath;
@@ -45,6 +46,8 @@ import io.revtree.v1.TreeProtos.ShowRequest;
 import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * The service {@code revtree.v1.Tree}. The fields of its requests have the names of HTTP's parameters, and are read in the
@@ -86,18 +89,18 @@ final class GrpcTree {
             case "GetTransaction" -> call.answer(Role.READ, GetTransactionRequest.parser(), this::transaction);
             case "Watch" -> call.open(Role.READ, WatchRequest.parser(), watches::openCall);
 
-            case "Commit" -> call.answer(Role.WRITE, CommitRequest.parser(), this::commit);
-            case "Restore" -> call.answer(Role.WRITE, RestoreRequest.parser(), http -> make(http, "restore"));
-            case "Merge" -> call.answer(Role.WRITE, MergeRequest.parser(), http -> make(http, "merge"));
-            case "Revert" -> call.answer(Role.WRITE, MergeRequest.parser(), http -> make(http, "revert"));
-            case "CherryPick" -> call.answer(Role.WRITE, MergeRequest.parser(), http -> make(http, "cherry-pick"));
+            case "Commit" -> write(call, CommitRequest.parser(), this::commit);
+            case "Restore" -> write(call, RestoreRequest.parser(), (http, request) -> make(http, "restore"));
+            case "Merge" -> write(call, MergeRequest.parser(), (http, request) -> make(http, "merge"));
+            case "Revert" -> write(call, MergeRequest.parser(), (http, request) -> make(http, "revert"));
+            case "CherryPick" -> write(call, MergeRequest.parser(), (http, request) -> make(http, "cherry-pick"));
 
             case "ListTags" -> call.answer(Role.READ, ListRefsRequest.parser(), http -> refs(tags));
-            case "SetTag" -> call.answer(Role.WRITE, SetRefRequest.parser(), http -> set(tags, http));
-            case "DeleteTag" -> call.answer(Role.WRITE, DeleteRefRequest.parser(), http -> delete(tags, http));
+            case "SetTag" -> write(call, SetRefRequest.parser(), (http, request) -> set(tags, http));
+            case "DeleteTag" -> write(call, DeleteRefRequest.parser(), (http, request) -> delete(tags, http));
             case "ListBranches" -> call.answer(Role.READ, ListRefsRequest.parser(), http -> refs(branches));
-            case "CreateBranch" -> call.answer(Role.WRITE, SetRefRequest.parser(), http -> set(branches, http));
-            case "DeleteBranch" -> call.answer(Role.WRITE, DeleteRefRequest.parser(), http -> delete(branches, http));
+            case "CreateBranch" -> write(call, SetRefRequest.parser(), (http, request) -> set(branches, http));
+            case "DeleteBranch" -> write(call, DeleteRefRequest.parser(), (http, request) -> delete(branches, http));
             default -> throw GrpcApi.unknown(SERVICE + "/" + call.method());
         }
     }
@@ -120,8 +123,11 @@ final class GrpcTree {
         ConfigPath container = state.canonicalPath(call.parameters().required("path"));
         int depth = call.parameters().depth();
         int limit = call.parameters().limit();
-        ContainerPage page = ContainerPage.read(
-                state, container, new PageRequest(call.parameters().text("after"), limit, request.getBegins()));
+        // An empty field is an unset one, so the empty key travels as the path of its child, which no key can be.
+        String emptyKey = container.with("").toString();
+        String after =
+                request.getAfter().equals(emptyKey) ? "" : call.parameters().text("after");
+        ContainerPage page = ContainerPage.read(state, container, new PageRequest(after, limit, request.getBegins()));
         String commit = state.commit().id().toString();
         ListResponse.Builder response = ListResponse.newBuilder().setCommit(commit);
         for (String key : page.keys()) {
@@ -129,7 +135,8 @@ final class GrpcTree {
             response.addItems(Item.newBuilder().setKey(key).setValue(Any.pack(child)));
         }
         if (!page.isLast()) {
-            response.setNext(request.toBuilder().setAt(commit).setAfter(page.last()));
+            response.setNext(
+                    request.toBuilder().setAt(commit).setAfter(page.last().isEmpty() ? emptyKey : page.last()));
         }
         return response.build();
     }
@@ -202,6 +209,28 @@ final class GrpcTree {
 
     // Writes
 
+    private static <Q extends Message> void write(GrpcCall call, Parser<Q> parser, BiFunction<Call, Q, Message> method)
+            throws IOException {
+        call.answer(Role.WRITE, parser, (http, request) -> {
+            refuseUnknownFields(request);
+            return method.apply(http, request);
+        });
+    }
+
+    /** Refuses the fields of a newer client, as HTTP refuses unknown parameters: one of them may be a condition. */
+    private static void refuseUnknownFields(Message request) {
+        Set<Integer> unknown = request.getUnknownFields().asMap().keySet();
+        if (!unknown.isEmpty()) {
+            throw HttpFault.badRequest(request.getDescriptorForType().getFullName() + " has no field "
+                    + unknown.iterator().next() + " in this server; leave it unset, or upgrade the server");
+        }
+        for (Object value : request.getAllFields().values()) {
+            if (value instanceof List<?> items) {
+                items.stream().filter(Message.class::isInstance).forEach(item -> refuseUnknownFields((Message) item));
+            }
+        }
+    }
+
     private CommitResult commit(Call call, CommitRequest request) {
         CommitsResource.checkCount(request.getEditsCount());
         List<Edit> edits = new MessageEdits(tree).read(request);
@@ -226,7 +255,7 @@ final class GrpcTree {
     }
 
     private static Empty delete(RefsResource refs, Call call) {
-        refs.delete(call.parameters().required("name"));
+        refs.delete(call, call.parameters().required("name"));
         return Empty.getDefaultInstance();
     }
 

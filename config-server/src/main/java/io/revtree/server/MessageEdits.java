@@ -2,12 +2,9 @@ package io.revtree.server;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.FieldMask;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.FieldMaskUtil;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.FaultKind;
@@ -22,12 +19,6 @@ import java.util.Set;
 
 /** Reads the edits and conditions of a commit whose values are protobuf messages. */
 final class MessageEdits {
-
-    /** Options by which the fields of a patch replace the existing values, including lists and maps. */
-    private static final FieldMaskUtil.MergeOptions REPLACE = new FieldMaskUtil.MergeOptions()
-            .setReplaceMessageFields(true)
-            .setReplaceRepeatedFields(true)
-            .setReplacePrimitiveFields(true);
 
     private final TreeJson types;
     private final ConfigSnapshot head;
@@ -60,6 +51,10 @@ final class MessageEdits {
         if (path.isEmpty()) {
             throw HttpFault.badRequest(name + " lacks path");
         }
+        if (edit.getFields().getPathsCount() > 0 && !edit.hasPatch()) {
+            throw HttpFault.badRequest(
+                    name + " has fields, which belongs to patch alone; use patch, or leave fields out");
+        }
         return switch (edit.getEditCase()) {
             case PUT -> new Put(path, value(edit.getPut(), path, name), false);
             case PUT_ALL -> new Put(path, value(edit.getPutAll(), path, name), true);
@@ -67,7 +62,12 @@ final class MessageEdits {
                 Message value = value(edit.getAdd(), path, name);
                 yield transaction -> transaction.add(path, value);
             }
-            case PATCH -> transaction -> transaction.update(path, patched(transaction.get(path), edit, name));
+            case PATCH ->
+                new MessagePatch(
+                        name,
+                        path,
+                        value(edit.getPatch(), path, name),
+                        edit.getFields().getPathsList());
             case REMOVE -> transaction -> transaction.remove(path);
             case EDIT_NOT_SET -> throw HttpFault.badRequest(name + " lacks put, put_all, patch, add or remove");
         };
@@ -75,50 +75,14 @@ final class MessageEdits {
 
     private Message value(Any value, String path, String name) {
         Descriptor type = types.type(head.canonicalPath(path)).type();
-        return read(value, DynamicMessage.newBuilder(type), name);
-    }
-
-    private static Message patched(Message now, TreeProtos.Edit edit, String name) {
-        Message patch = read(edit.getPatch(), now.newBuilderForType(), name);
-        FieldMask.Builder fields = edit.getFields().toBuilder();
-        if (fields.getPathsCount() == 0) {
-            addFields(patch, "", fields);
-        }
-        for (String field : fields.getPathsList()) {
-            if (!FieldMaskUtil.isValid(now.getDescriptorForType(), field)) {
-                throw HttpFault.badRequest(
-                        name + ": " + now.getDescriptorForType().getFullName() + " has no field " + field);
-            }
-        }
-        Message.Builder patched = now.toBuilder();
-        FieldMaskUtil.merge(fields.build(), patch, patched, REPLACE);
-        return patched.buildPartial();
-    }
-
-    /** Adds the fields that a message has. Messages of protobuf itself, such as times, are one value. */
-    private static void addFields(Message message, String prefix, FieldMask.Builder fields) {
-        message.getAllFields().forEach((field, value) -> {
-            String path = prefix + field.getName();
-            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                    && !field.isRepeated()
-                    && !field.getMessageType().getFile().getPackage().equals("google.protobuf")
-                    && !((Message) value).getAllFields().isEmpty()) {
-                addFields((Message) value, path + ".", fields);
-            } else {
-                fields.addPaths(path);
-            }
-        });
-    }
-
-    private static Message read(Any value, Message.Builder into, String name) {
-        String expected = into.getDescriptorForType().getFullName();
+        String expected = type.getFullName();
         String given = value.getTypeUrl().substring(value.getTypeUrl().lastIndexOf('/') + 1);
         if (!given.equals(expected)) {
             throw HttpFault.badRequest(name + " has a " + (given.isEmpty() ? "value without a type" : given)
                     + ", and its path has a " + expected);
         }
         try {
-            return into.mergeFrom(value.getValue()).buildPartial();
+            return DynamicMessage.newBuilder(type).mergeFrom(value.getValue()).buildPartial();
         } catch (InvalidProtocolBufferException e) {
             throw new HttpFault(400, FaultKind.INVALID, name + " is not a valid " + expected, e);
         }

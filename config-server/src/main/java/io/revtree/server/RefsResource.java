@@ -1,46 +1,37 @@
 package io.revtree.server;
 
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
 import io.revtree.RevisionNotFoundException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Tags or branches: {@code GET} of all, {@code GET}, {@code PUT} and {@code DELETE} of one by its name. */
+/**
+ * Tags or branches: {@code GET} of all, {@code GET}, {@code PUT} and {@code DELETE} of one by its name. The entity tag of
+ * one is the id of its commit.
+ */
 final class RefsResource {
 
     static final String TAGS = "/v1/tags";
     static final String BRANCHES = "/v1/branches";
 
     private final String prefix;
-    private final Supplier<SortedMap<String, Commit>> all;
-    private final BiConsumer<String, String> set;
-    private final Consumer<String> delete;
+    private final Refs refs;
     private final ConfigRoot root;
 
-    private RefsResource(
-            String prefix,
-            Supplier<SortedMap<String, Commit>> all,
-            BiConsumer<String, String> set,
-            Consumer<String> delete,
-            ConfigRoot root) {
+    private RefsResource(String prefix, Refs refs, ConfigRoot root) {
         this.prefix = prefix;
-        this.all = all;
-        this.set = set;
-        this.delete = delete;
+        this.refs = refs;
         this.root = root;
     }
 
     static RefsResource tags(ConfigRoot root) {
-        return new RefsResource(TAGS, root::tags, root::tag, root::deleteTag, root);
+        return new RefsResource(TAGS, new Refs.Tags(root), root);
     }
 
     static RefsResource branches(ConfigRoot root) {
-        return new RefsResource(BRANCHES, root::branches, root::branch, root::deleteBranch, root);
+        return new RefsResource(BRANCHES, new Refs.Branches(root), root);
     }
 
     Reply reply(Call call) {
@@ -48,10 +39,10 @@ final class RefsResource {
         if (name.isEmpty()) {
             HttpApi.allowReads(call);
             call.parameters().refuseOthers();
-            SortedMap<String, Commit> refs = all();
+            SortedMap<String, Commit> all = all();
             return Reply.json(out -> {
                 out.beginObject();
-                for (var ref : refs.entrySet()) {
+                for (var ref : all.entrySet()) {
                     out.name(ref.getKey());
                     TreeJson.commit(out, ref.getValue());
                 }
@@ -62,52 +53,104 @@ final class RefsResource {
             case "GET", "HEAD" -> {
                 call.parameters().refuseOthers();
                 Commit commit = commit(name);
-                return Reply.json(out -> TreeJson.commit(out, commit));
+                return Preconditions.isKnown(call, commit.id().toString())
+                        ? tagged(Reply.empty(304), commit)
+                        : reply(commit);
             }
             case "PUT" -> {
-                Commit commit = set(call, name);
-                return Reply.json(out -> TreeJson.commit(out, commit));
+                return reply(set(call, name));
             }
             case "DELETE" -> {
                 call.parameters().refuseOthers();
-                delete(name);
+                delete(call, name);
                 return Reply.empty(204);
             }
             default -> throw HttpApi.notAllowed(call, "GET, PUT, DELETE");
         }
     }
 
+    private static Reply reply(Commit commit) {
+        return tagged(Reply.json(out -> TreeJson.commit(out, commit)), commit);
+    }
+
+    private static Reply tagged(Reply reply, Commit commit) {
+        return reply.with("ETag", "\"" + commit.id() + "\"");
+    }
+
     SortedMap<String, Commit> all() {
-        return all.get();
+        return refs.all();
     }
 
     /** Lets a name stand for the revision in the parameter {@code at}. Returns its commit. */
     Commit set(Call call, String name) {
         String at = call.parameters().text("at");
         call.parameters().refuseOthers();
-        set.accept(name, at == null ? root.name() : at);
+        String revision = at == null ? root.name() : at;
+        Preconditions conditions = Preconditions.of(call);
+        if (conditions.isEmpty()) {
+            refs.set(name, revision);
+        } else if (!refs.compareAndSet(name, expected(name, conditions), revision)) {
+            throw changed(name);
+        }
         return commit(name);
     }
 
-    void delete(String name) {
-        delete.accept(name);
+    void delete(Call call, String name) {
+        Preconditions conditions = Preconditions.of(call);
+        if (conditions.isEmpty()) {
+            refs.delete(name);
+            return;
+        }
+        CommitId expected = expected(name, conditions);
+        if (expected == null) {
+            throw missing(name);
+        }
+        if (!refs.compareAndDelete(name, expected)) {
+            throw changed(name);
+        }
+    }
+
+    /**
+     * Returns the commit that a name stands for, and must stand for until it is written; null if there is none.
+     *
+     * @throws HttpFault if that does not fulfil the conditions
+     */
+    private @Nullable CommitId expected(String name, Preconditions conditions) {
+        Commit commit = all().get(name);
+        if (commit != null && conditions.onlyCreates()) {
+            throw Preconditions.failed("'" + name + "' exists already");
+        }
+        EntityTags match = conditions.match();
+        if (match != null && (commit == null || !match.include(commit.id().toString()))) {
+            boolean isForeign = !match.isAny() && match.tags().stream().noneMatch(tag -> tag.matches("[0-9a-f]{64}"));
+            throw isForeign ? match.foreign("'" + name + "'") : changed(name);
+        }
+        return commit == null ? null : commit.id();
+    }
+
+    private static HttpFault changed(String name) {
+        return Preconditions.failed("'" + name + "' has changed or does not exist any more; read it again");
     }
 
     private Commit commit(String name) {
         Commit commit = all().get(name);
         if (commit == null) {
-            throw new RevisionNotFoundException("there is no '" + name + "' here; GET " + prefix + " lists all");
+            throw missing(name);
         }
         return commit;
     }
 
+    private RevisionNotFoundException missing(String name) {
+        return new RevisionNotFoundException("there is no '" + name + "' here; GET " + prefix + " lists all");
+    }
+
     /** Returns the name from the URL's path, or from the parameter {@code name} for one with slashes. */
     private String name(Call call) {
+        String inUrl = Routes.name(call, prefix);
         String parameter = call.parameters().text("name");
-        if (parameter != null) {
-            return parameter;
+        if (parameter != null && !inUrl.isEmpty() && !inUrl.equals(parameter)) {
+            throw HttpFault.badRequest("the URL has one name, and the parameter name another; give one of them");
         }
-        String rest = call.path().substring(prefix.length());
-        return rest.isEmpty() ? "" : URLDecoder.decode(rest.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
+        return parameter == null ? inUrl : parameter;
     }
 }
