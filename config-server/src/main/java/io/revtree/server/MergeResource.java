@@ -60,9 +60,13 @@ final class MergeResource {
     }
 
     private CommitOutcome make(
-            Call call, String revision, ConflictParameters choices, Merging<Commit> commit, Merging<ConfigPreview> preview) {
-        Function<ConfigBranch, Function<Conflict, MergeChoice>> decide = branch ->
-                choices.decide(tree.root(), branch, () -> preview.apply(branch, revision, conflict -> MergeChoice.LEAVE));
+            Call call,
+            String revision,
+            ConflictParameters choices,
+            Merging<Commit> commit,
+            Merging<ConfigPreview> preview) {
+        Function<ConfigBranch, Function<Conflict, MergeChoice>> decide = branch -> choices.decide(
+                tree.root(), branch, () -> preview.apply(branch, revision, conflict -> MergeChoice.LEAVE));
         return committer.make(
                 call,
                 branch -> commit.apply(branch, revision, decide.apply(branch)),
