@@ -4,17 +4,19 @@ import io.revtree.history.CommitInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The author and the message for commits, both optional. {@link ConfigBranch#with} returns a branch whose commits have
+ * The author and the message for commits, both optional, and whether their edits are strict. {@link ConfigBranch#with} returns a branch whose commits have
  * them. Immutable.
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD = new CommitOptions(null, null);
+    private static final CommitOptions STANDARD = new CommitOptions(null, null, false);
 
     private final @Nullable String author;
     private final @Nullable String message;
+    private final boolean strict;
 
-    private CommitOptions(@Nullable String author, @Nullable String message) {
+    private CommitOptions(@Nullable String author, @Nullable String message, boolean strict) {
+        this.strict = strict;
         this.author = author;
         this.message = message;
     }
@@ -36,7 +38,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the name is too long
      */
     public CommitOptions author(String name) {
-        return new CommitOptions(CommitInfo.checkAuthor(name), message);
+        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict);
     }
 
     /**
@@ -47,7 +49,21 @@ public final class CommitOptions {
      * @throws LimitExceededException if the text is too long
      */
     public CommitOptions message(String text) {
-        return new CommitOptions(author, CommitInfo.checkMessage(text));
+        return new CommitOptions(author, CommitInfo.checkMessage(text), strict);
+    }
+
+    /**
+     * Returns these options with all edits {@link ConfigEditor#strict strict}, also those of transactions. Merges,
+     * reverts, restores and the edits of hooks can still change READ_ONLY fields.
+     *
+     * @return the changed options
+     */
+    public CommitOptions strict() {
+        return new CommitOptions(author, message, true);
+    }
+
+    boolean isStrict() {
+        return strict;
     }
 
     String authorOr(String other) {
@@ -65,7 +81,10 @@ public final class CommitOptions {
 
     /** Returns these options, with those of others where these set nothing. */
     CommitOptions or(CommitOptions others) {
-        return new CommitOptions(author == null ? others.author : author, message == null ? others.message : message);
+        return new CommitOptions(
+                author == null ? others.author : author,
+                message == null ? others.message : message,
+                strict || others.strict);
     }
 
     /** Returns what is set, for logs. */

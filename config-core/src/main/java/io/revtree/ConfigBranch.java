@@ -1,5 +1,6 @@
 package io.revtree;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigProxy.ProxyRegistration;
 import io.revtree.commit.Branch;
@@ -17,6 +18,7 @@ import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.CommitPatch;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
+import io.revtree.schema.TreeSchema;
 import io.revtree.thread.Retries;
 import io.revtree.thread.Threads;
 import io.revtree.tree.PathPattern;
@@ -64,7 +66,7 @@ public class ConfigBranch extends TreeEditor {
 
     /** Creates another view of a branch, which does not follow other processes by itself. */
     ConfigBranch(Repository repository, Branch branch, BranchWatchers watches, CommitOptions options) {
-        super(false);
+        super(options.isStrict());
         this.repository = repository;
         this.branch = branch;
         this.watches = watches;
@@ -223,7 +225,7 @@ public class ConfigBranch extends TreeEditor {
         checkOpen();
         Worktree joined = branch.hooks().currentWorktree();
         if (joined != null) {
-            return ConfigTransaction.within(joined, repository, branch, edits);
+            return ConfigTransaction.within(joined, repository, branch, options.isStrict(), edits);
         }
         long began = Threads.nanoTime();
         long limit = repository.settings().commitTimeout().toNanos();
@@ -782,6 +784,11 @@ public class ConfigBranch extends TreeEditor {
     final Repository repository() {
         checkOpen();
         return repository;
+    }
+
+    /** Returns the stored schema that has a type, or else that of the next commit. */
+    final TreeSchema schemaDeclaring(Descriptor type) {
+        return repository.schemas().declaring(type, branch.head().commit().schema());
     }
 
     private ConfigSnapshot snapshot(BranchHead head) {

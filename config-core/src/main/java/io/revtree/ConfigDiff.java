@@ -33,6 +33,19 @@ public final class ConfigDiff {
     }
 
     /**
+     * Returns a path in the spelling that the changes have. If the two states have different schemas, it is that of the
+     * schema with more fields.
+     *
+     * @param path the path of a node or a container, whether it exists or not
+     * @return the path
+     * @throws NodeNotFoundException if the schema does not know the path
+     * @throws InvalidPathException if the path is malformed, or no child can have the key
+     */
+    public ConfigPath canonicalPath(String path) {
+        return to.spelled(ConfigPath.parse(path));
+    }
+
+    /**
      * Returns whether both states are equal.
      *
      * @return whether nothing differs

@@ -306,14 +306,14 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     /**
      * Returns the schema that belongs to a message of this tree, such as one of an event or a conflict. It has the types
      * that an Any in the message can hold. A root that was opened without a schema reads each commit by the schema that
-     * is stored with it, so its messages can belong to several schemas.
+     * is stored with it, so its messages can belong to several schemas. This method also works after the root
+     * is closed.
      *
      * @param type the type of the message
      * @return the schema that the message was read with; for any other type, the schema that the next commit stores
      */
     public Schema schemaOf(Descriptor type) {
-        return Schema.ofStored(
-                repository().schemas().declaring(type, knownHead().commit().schema()));
+        return Schema.ofStored(schemaDeclaring(type));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.revtree.history.Cuts;
 import io.revtree.repository.Blame;
 import io.revtree.repository.PathLog;
 import io.revtree.repository.Repository;
+import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -57,6 +58,17 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public ConfigPath canonicalPath(String path) {
         return reading(() -> tree().spelled(absolute(path)));
+    }
+
+    /**
+     * Checks that a path or a pattern can match a node by the schema of this state.
+     *
+     * @param pattern a path with wildcards, as for {@link #find}
+     * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
+     * @throws InvalidPathException if the pattern is malformed
+     */
+    public void checkPattern(String pattern) {
+        tree.check(PathPattern.parse(fromRoot(pattern)));
     }
 
     /**

@@ -100,14 +100,27 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
 
     /** Creates a transaction whose paths are relative to {@code place}. */
     ConfigTransaction(Repository repository, Branch branch, Base base, ConfigPath place, CommitOptions options) {
-        this(repository, branch, base, place, new Worktree(branch.hooks(), TransactionId.random(), base.tree()), false);
+        this(
+                repository,
+                branch,
+                base,
+                place,
+                new Worktree(branch.hooks(), TransactionId.random(), base.tree()),
+                false,
+                options.isStrict());
         this.author = options.authorOr(author);
         this.message = options.message();
     }
 
     private ConfigTransaction(
-            Repository repository, Branch branch, Base base, ConfigPath place, Worktree worktree, boolean joined) {
-        super(false);
+            Repository repository,
+            Branch branch,
+            Base base,
+            ConfigPath place,
+            Worktree worktree,
+            boolean joined,
+            boolean strict) {
+        super(strict);
         this.repository = repository;
         this.branch = branch;
         this.base = base;
@@ -119,10 +132,15 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     }
 
     /** Runs edits that join the transaction for which a before hook was called; either all of them do or none. */
-    static <R> R within(Worktree outer, Repository repository, Branch branch, Function<ConfigTransaction, R> edits) {
+    static <R> R within(
+            Worktree outer,
+            Repository repository,
+            Branch branch,
+            boolean strict,
+            Function<ConfigTransaction, R> edits) {
         Worktree inner = new Worktree(branch.hooks(), outer.id(), outer.tree());
-        try (ConfigTransaction part =
-                new ConfigTransaction(repository, branch, Base.of(branch.head()), ConfigPath.ROOT, inner, true)) {
+        try (ConfigTransaction part = new ConfigTransaction(
+                repository, branch, Base.of(branch.head()), ConfigPath.ROOT, inner, true, strict)) {
             R result = branch.hooks().redirected(inner, () -> edits.apply(part));
             if (!part.ended()) {
                 outer.take(inner);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A root that was loaded without a schema, while another program changes the schema of the tree. */
+@SuppressWarnings("try") // registrations are only closed
 class SchemaOfEachStateTest {
 
     private static final Schema FIRST = new ProtoFile("proto3")
@@ -118,8 +119,10 @@ class SchemaOfEachStateTest {
         elsewhere("main", grown("services", "count", "string owner = 20"), other -> {});
 
         assertThat(json(root.get("/services/a"))).isEqualTo("{'id':'a','count':1}");
+        assertThat(root.find("/svcs/*").map(FoundNode::path)).containsExactly("/services/a");
         try (ConfigRoot later = ConfigRoot.load(store)) {
             assertThat(json(later.at("first").get("/svcs/a"))).isEqualTo("{'id':'a','n':1}");
+            assertThat(later.at("first").canonicalPath("/services/a")).hasToString("/svcs/a");
         }
     }
 

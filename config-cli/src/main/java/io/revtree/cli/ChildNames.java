@@ -15,8 +15,8 @@ final class ChildNames {
      * Returns the segments below a path as they are written in paths. Of a node, these are all containers and
      * single children, also unset ones, since those can be read and set. Close the stream if it is not read to the end.
      */
-    static Stream<String> of(OpenTree tree, ConfigSnapshot state, String path) {
-        if (PathType.of(tree, path).container()) {
+    static Stream<String> of(ConfigSnapshot state, String path) {
+        if (PathType.of(state, path).container()) {
             return state.keys(path);
         }
         ConfigPath node = ConfigPath.parse(path);

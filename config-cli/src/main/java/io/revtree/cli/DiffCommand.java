@@ -65,12 +65,12 @@ final class DiffCommand extends StoreCommand {
                 out.line(diff.toJsonPatch());
                 return;
             }
-            ConfigPath place = tree.root().at(after).canonicalPath(below);
+            ConfigPath place = diff.canonicalPath(below);
             List<ConfigChange> changes = diff.changes().stream()
                     .filter(change -> ConfigPath.parse(change.path()).startsWith(place))
                     .toList();
             if (changes.isEmpty()) {
-                PathType.checkExists(tree, tree.root().at(after), below);
+                PathType.checkExists(tree.root().at(after), below);
             }
             changes.forEach(tree.json().changeLines(out)::print);
         }

@@ -41,7 +41,7 @@ final class FindCommand extends ReadCommand {
 
     @Override
     void read(OpenTree tree, ConfigSnapshot state, Output out) {
-        tree.root().checkPattern(pattern);
+        state.checkPattern(pattern);
         try (Stream<FoundNode> nodes = state.find(pattern)) {
             nodes.filter(node -> matches(node.message(), tree.json()))
                     .forEach(node -> out.line(node.path() + "\t" + tree.json().line(node.message())));

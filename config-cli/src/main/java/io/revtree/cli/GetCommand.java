@@ -46,7 +46,7 @@ final class GetCommand extends ReadCommand {
             throw usage("--depth must be 0 or more, not " + depth.levels);
         }
         int levels = depth.deep ? -1 : depth.levels;
-        if (!PathType.of(tree, path).container()) {
+        if (!PathType.of(state, path).container()) {
             out.line(tree.json().pretty(state.get(path, levels), format));
             return;
         }

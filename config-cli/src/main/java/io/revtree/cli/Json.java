@@ -5,6 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.ConfigRoot;
+import io.revtree.Schema;
 import io.revtree.json.ChangeLines;
 import io.revtree.json.FieldValues;
 import io.revtree.json.InvalidJsonException;
@@ -26,6 +28,11 @@ final class Json {
     /** Creates a converter for a root type and for further types that an Any can hold, keyed by full name. */
     Json(Descriptor root, Map<String, Descriptor> others) {
         codec = new JsonCodec(root, others);
+    }
+
+    /** Creates a converter for the messages of all commits of a tree. */
+    Json(ConfigRoot root) {
+        codec = JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes);
     }
 
     /** Returns a message as JSON on several lines, for people to read. */

@@ -46,7 +46,7 @@ final class LogCommand extends ReadCommand {
             }
         }
         if (path != null && printed == 0) {
-            PathType.checkExists(tree, state, path);
+            PathType.checkExists(state, path);
         }
         if (printed < most) {
             pruned(next + 1, out);

@@ -24,11 +24,11 @@ final class LsCommand extends ReadCommand {
 
     @Override
     void read(OpenTree tree, ConfigSnapshot state, Output out) {
-        if (count && PathType.of(tree, path).container()) {
+        if (count && PathType.of(state, path).container()) {
             out.line(Long.toString(state.count(path)));
             return;
         }
-        try (Stream<String> names = ChildNames.of(tree, state, path)) {
+        try (Stream<String> names = ChildNames.of(state, path)) {
             if (count) {
                 out.line(Long.toString(names.count()));
             } else {

@@ -1,24 +1,21 @@
 package io.revtree.cli;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 
-/** A tree that is open for the duration of one command. Its schema is the one in the store. */
+/** A tree that is open for the duration of one command. Each state has the schema that is stored with it. */
 final class OpenTree implements AutoCloseable {
 
     private final KvStore store;
     private final ConfigRoot root;
-    private final Descriptor type;
     private final Json json;
 
     private OpenTree(KvStore store, ConfigRoot root) {
         this.store = store;
         this.root = root;
-        this.type = root.get("/").getDescriptorForType();
-        this.json = new Json(type, root.head().schema().anyTypes());
+        this.json = new Json(root);
     }
 
     /**
@@ -55,11 +52,6 @@ final class OpenTree implements AutoCloseable {
 
     ConfigRoot root() {
         return root;
-    }
-
-    /** Returns the type of the root node. */
-    Descriptor type() {
-        return type;
     }
 
     Json json() {

@@ -29,7 +29,7 @@ final class PathCompletion {
 
     private static List<String> below(OpenTree tree, String parent, String begin) {
         ConfigSnapshot state = tree.root().head();
-        try (Stream<String> names = ChildNames.of(tree, state, parent.isEmpty() ? "/" : parent)) {
+        try (Stream<String> names = ChildNames.of(state, parent.isEmpty() ? "/" : parent)) {
             List<String> matching = names.filter(name -> name.startsWith(begin)).toList();
             return shortened(matching).stream().map(name -> parent + "/" + name).toList();
         }

@@ -14,10 +14,15 @@ import io.revtree.ConfigSnapshot;
  */
 record PathType(Descriptor type, boolean container) {
 
-    /** Returns the type of a path; throws NodeNotFoundException if the schema does not know the path. */
+    /** Returns the type of a path in the newest state, as {@link #of(ConfigSnapshot, String)} does. */
     static PathType of(OpenTree tree, String path) {
-        PathType current = new PathType(tree.type(), false);
-        for (String segment : tree.root().head().canonicalPath(path).segments()) {
+        return of(tree.root().head(), path);
+    }
+
+    /** Returns the type of a path; throws NodeNotFoundException if the schema of the state does not know the path. */
+    static PathType of(ConfigSnapshot state, String path) {
+        PathType current = new PathType(state.get("/").getDescriptorForType(), false);
+        for (String segment : state.canonicalPath(path).segments()) {
             current = current.container
                     ? new PathType(current.type, false)
                     : child(current.type.findFieldByName(segment));
@@ -26,8 +31,8 @@ record PathType(Descriptor type, boolean container) {
     }
 
     /** Throws NodeNotFoundException if a state has no node at a path. Containers always exist. */
-    static void checkExists(OpenTree tree, ConfigSnapshot state, String path) {
-        if (!of(tree, path).container()) {
+    static void checkExists(ConfigSnapshot state, String path) {
+        if (!of(state, path).container()) {
             Message unused = state.get(path);
         }
     }

@@ -84,6 +84,15 @@ final class ServeCommand extends StoreCommand {
             description = "Listen for other machines without TLS, because a proxy before the server has it.")
     private boolean behindProxy;
 
+    @Option(
+            names = "--path-prefix",
+            paramLabel = "PATH",
+            description = "The path below which a proxy offers the server, such as /revtree.")
+    private String pathPrefix = "";
+
+    @Option(names = "--strict", description = "Refuse edits that change READ_ONLY fields of existing nodes.")
+    private boolean strict;
+
     @Option(names = "--no-login", description = "Let everybody in who reaches the server. Only for this machine.")
     private boolean noLogin;
 
@@ -146,6 +155,9 @@ final class ServeCommand extends StoreCommand {
             if (behindProxy) {
                 settings.behindProxy();
             }
+            if (strict) {
+                settings.strict();
+            }
             if (unsafe) {
                 settings.unsafe();
             }
@@ -162,7 +174,7 @@ final class ServeCommand extends StoreCommand {
 
     private RevtreeServer start(RevtreeServer.Builder settings) {
         try {
-            return settings.start();
+            return settings.pathPrefix(pathPrefix).start();
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (IOException e) {

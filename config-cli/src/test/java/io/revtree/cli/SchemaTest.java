@@ -241,4 +241,52 @@ class SchemaTest {
         revtree.run("merge", "a").commit();
         revtree.run("get", "/").prints("{", "  \"a\": \"x\",", "  \"b\": \"y\"", "}");
     }
+
+    @Test
+    void aRenumberedEnumIsRefusedAlsoInADryRun() {
+        init(proto("v1.proto", "enum Mode { UNSET = 0; ON = 1; }", "message Root { Mode mode = 1; }"));
+        revtree.run("set", "/", "mode=ON").commit();
+        String newer =
+                proto("v1.proto", "enum Mode { UNSET = 0; AUTO = 1; ON = 2; }", "message Root { Mode mode = 1; }");
+
+        assertThat(revtree.run("schema", "--schema", newer, "--dry-run").err())
+                .contains("lab.Mode.ON is 1 in the tree and 2 in the new schema");
+        assertThat(revtree.run("schema", "--schema", newer).code()).isEqualTo(1);
+        assertThat(revtree.run("get", "/").out()).contains("\"ON\"");
+    }
+
+    @Test
+    void aChangedOptionIsListedAndStored() {
+        initSmallest();
+        String newer = proto("v1.proto", "message Root { string name = 1 [deprecated = true]; }");
+
+        assertThat(revtree.run("schema", "--schema", newer).succeeds().out())
+                .contains("~ field lab.Root.name = 1: options [deprecated: true]; were []");
+        assertThat(revtree.run("schema").out()).contains("[deprecated = true]");
+    }
+
+    @Test
+    void everyStateIsPrintedByItsOwnSchema() {
+        initSmallest();
+        revtree.run("set", "/", "name=north").commit();
+        revtree.run("branch", "next").succeeds();
+        String newer = proto(
+                "v1.proto",
+                "message Root { string title = 1; repeated Site sites = 2; }",
+                "message Site { string id = 1; }");
+        revtree.run("schema", "--schema", newer, "--child", "lab.Root.sites=id", "--branch", "next")
+                .succeeds();
+        revtree.run("add", "/sites", "id=faro", "--branch", "next").commit();
+
+        assertThat(revtree.run("get", "/", "--at", "main", "--branch", "next").out())
+                .contains("\"name\": \"north\"");
+        assertThat(revtree.run("export", "--at", "next").out()).contains("\"title\": \"north\"", "\"faro\"");
+        assertThat(revtree.run("get", "/sites", "--at", "next").out()).contains("faro");
+        assertThat(revtree.run("ls", "/sites", "--at", "next").out()).contains("faro");
+        assertThat(revtree.run("find", "/sites/*", "id=faro", "--at", "next").out())
+                .contains("/sites/faro");
+        assertThat(revtree.run("diff", "next", "main", "/sites").out()).contains("- /sites/faro");
+        assertThat(revtree.run("show", "next").out()).contains("+ /sites/faro");
+        assertThat(revtree.run("merge", "next", "--dry-run").out()).contains("+ /sites/faro");
+    }
 }

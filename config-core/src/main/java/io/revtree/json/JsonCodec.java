@@ -5,7 +5,9 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonCodec {
 
-    private final JsonTypes types;
+    private static final int SCHEMAS_MAX = 16;
+
+    /** Returns the types of the schema that a message type belongs to. */
+    private final Function<Descriptor, JsonTypes> types;
 
     /**
      * Creates a codec for the messages of a schema.
@@ -40,7 +45,35 @@ public final class JsonCodec {
      * @param others more types that an Any can hold, by their full names
      */
     public JsonCodec(Descriptor root, Map<String, Descriptor> others) {
-        types = new JsonTypes(root, others);
+        JsonTypes only = new JsonTypes(root, others);
+        types = type -> only;
+    }
+
+    private JsonCodec(Function<Descriptor, JsonTypes> types) {
+        this.types = types;
+    }
+
+    /**
+     * Returns a codec for the messages of a tree whose commits have different schemas.
+     *
+     * @param <S> the class of a schema
+     * @param schemaOf returns the schema that a message type belongs to
+     * @param rootOf returns the type of the root in a schema
+     * @param othersOf returns the further types that an Any can hold in a schema
+     * @return the codec
+     */
+    public static <S> JsonCodec ofSchemas(
+            Function<Descriptor, S> schemaOf,
+            Function<S, Descriptor> rootOf,
+            Function<S, Map<String, Descriptor>> othersOf) {
+        Map<Descriptor, JsonTypes> byRoot = new ConcurrentHashMap<>();
+        return new JsonCodec((Descriptor type) -> {
+            S schema = schemaOf.apply(type);
+            if (byRoot.size() > SCHEMAS_MAX) {
+                byRoot.clear();
+            }
+            return byRoot.computeIfAbsent(rootOf.apply(schema), root -> new JsonTypes(root, othersOf.apply(schema)));
+        });
     }
 
     /**
@@ -72,7 +105,7 @@ public final class JsonCodec {
 
     private String text(Message message, boolean pretty, boolean whole) {
         TextOutput text = new TextOutput(pretty);
-        new MessageWriter(types, text, whole).write(message);
+        new MessageWriter(types.apply(message.getDescriptorForType()), text, whole).write(message);
         return text.toString();
     }
 
@@ -84,7 +117,7 @@ public final class JsonCodec {
      * @param sink the writer of that syntax
      */
     public void write(Message message, boolean whole, JsonSink sink) {
-        new MessageWriter(types, sink, whole).write(message);
+        new MessageWriter(types.apply(message.getDescriptorForType()), sink, whole).write(message);
     }
 
     /**
@@ -117,7 +150,7 @@ public final class JsonCodec {
      * @throws InvalidJsonException where the text does not follow its syntax, or does not fit the type
      */
     public Message read(JsonSource source, Descriptor type) {
-        return read(source, type.getFullName(), false, (reader, json) -> reader.read(json, type));
+        return read(source, type, type.getFullName(), false, (reader, json) -> reader.read(json, type));
     }
 
     /**
@@ -141,7 +174,7 @@ public final class JsonCodec {
      * @throws InvalidJsonException where the text does not follow its syntax, or does not fit the type
      */
     public Message readWhole(JsonSource source, Descriptor type) {
-        return read(source, type.getFullName(), true, (reader, json) -> reader.read(json, type));
+        return read(source, type, type.getFullName(), true, (reader, json) -> reader.read(json, type));
     }
 
     /**
@@ -157,9 +190,11 @@ public final class JsonCodec {
         Descriptor type = message.getDescriptorForType();
         return read(
                 patch,
+                type,
                 type.getFullName(),
                 false,
-                (reader, changes) -> reader.read(new MergePatch(types).apply(element(message), changes, type), type));
+                (reader, changes) ->
+                        reader.read(new MergePatch(types.apply(type)).apply(element(message), changes, type), type));
     }
 
     /**
@@ -171,16 +206,21 @@ public final class JsonCodec {
      * @throws InvalidJsonException where the text is not JSON, or does not fit the field
      */
     public JsonElement read(String text, FieldDescriptor field) {
-        return read(new JsonText(text), field.getFullName(), false, (reader, json) -> {
+        return read(new JsonText(text), field.getContainingType(), field.getFullName(), false, (reader, json) -> {
             reader.check(json, field);
             return json;
         });
     }
 
-    private <T> T read(JsonSource source, String name, boolean whole, BiFunction<MessageReader, JsonElement, T> read) {
+    private <T> T read(
+            JsonSource source,
+            Descriptor type,
+            String name,
+            boolean whole,
+            BiFunction<MessageReader, JsonElement, T> read) {
         JsonElement element = source.parse();
         try {
-            return read.apply(new MessageReader(types, source, whole), element);
+            return read.apply(new MessageReader(types.apply(type), source, whole), element);
         } catch (UnfitJsonException e) {
             UnfitJsonException inText = e.below(source.place());
             throw new InvalidJsonException(inText, source.positionOf(inText.place()), name);
@@ -195,6 +235,6 @@ public final class JsonCodec {
      * @return the field; null if the type does not have it
      */
     public @Nullable FieldDescriptor field(Descriptor type, String member) {
-        return types.field(type, member);
+        return types.apply(type).field(type, member);
     }
 }

@@ -6,6 +6,7 @@ import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +17,12 @@ final class SchemaCache {
 
     private static final int SCHEMAS_MAX = 16;
 
-    private final TreeSchema program;
+    private final @Nullable TreeSchema first;
     private final Map<BlobId, TreeSchema> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
-    SchemaCache(TreeSchema program) {
-        this.program = program;
+    /** @param first the stored schema with which the tree was opened; null if the program has a schema of its own */
+    SchemaCache(@Nullable TreeSchema first) {
+        this.first = first;
     }
 
     /** Returns a schema, which is decoded if it is not cached. */
@@ -38,8 +40,12 @@ final class SchemaCache {
         if (known != null) {
             return known;
         }
-        schema.root().rememberNamesOf(program.root());
-        recent.values().forEach(other -> schema.root().rememberNamesOf(other.root()));
+        if (first != null) {
+            Stream.concat(Stream.of(first), recent.values().stream()).forEach(other -> {
+                schema.root().rememberNamesOf(other.root());
+                other.root().rememberNamesOf(schema.root());
+            });
+        }
         if (recent.size() == SCHEMAS_MAX) {
             recent.remove(recent.keySet().iterator().next());
         }

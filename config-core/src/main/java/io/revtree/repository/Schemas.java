@@ -41,7 +41,7 @@ public final class Schemas {
      */
     Schemas(ObjectReader reader, TreeSchema program, StoredObject stored, boolean isOwn) {
         this.isOwn = isOwn;
-        this.cache = new SchemaCache(program);
+        this.cache = new SchemaCache(isOwn ? null : program);
         this.reader = reader;
         this.program = program;
         this.stored = stored;

@@ -23,7 +23,7 @@ public final class ChildField {
     private final KeyShape key;
     private final NodeType type;
     private final Form form;
-    private List<String> otherNames = List.of();
+    private volatile List<String> otherNames = List.of();
 
     ChildField(FieldDescriptor descriptor, KeyShape key, NodeType type) {
         this.descriptor = descriptor;
@@ -48,25 +48,31 @@ public final class ChildField {
     }
 
     /**
-     * Returns the names that the field has in other schemas that this process has used. Listeners and hooks that were
-     * registered under such a name go on after a renaming.
+     * Returns the names that the field has in other schemas that this process has used. Paths, patterns and hooks with
+     * such a name go on working after a renaming.
      */
     public List<String> otherNames() {
         return otherNames;
     }
 
-    /** Adds another name, before anyone else sees the schema. */
+    /** Adds another name. For one thread at a time. */
     void addOtherName(String name) {
         if (!otherNames.contains(name)) {
             otherNames = Stream.concat(otherNames.stream(), Stream.of(name)).toList();
         }
     }
 
+    /** Returns whether a segment of a path names this field. */
+    public boolean isNamed(String segment) {
+        return name().equals(segment) || otherNames.contains(segment);
+    }
+
     /** Returns what a look-up finds under the field's name, or else under one of its other names; null for nothing. */
     public <T> @Nullable T lookUp(Function<String, @Nullable T> byName) {
         T found = byName.apply(name());
-        for (int i = 0; found == null && i < otherNames.size(); i++) {
-            found = byName.apply(otherNames.get(i));
+        List<String> others = otherNames;
+        for (int i = 0; found == null && i < others.size(); i++) {
+            found = byName.apply(others.get(i));
         }
         return found;
     }

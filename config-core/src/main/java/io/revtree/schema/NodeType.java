@@ -57,8 +57,8 @@ public final class NodeType {
     }
 
     /**
-     * Gives the child fields at and below this type their {@link ChildField#otherNames} in another version of it, before
-     * anyone else sees this type.
+     * Gives the child fields at and below this type their {@link ChildField#otherNames} in another version of it.
+     * For one thread at a time.
      */
     public void rememberNamesOf(NodeType other) {
         rememberNamesOf(other, new HashSet<>());
@@ -70,12 +70,16 @@ public final class NodeType {
         }
         for (ChildField child : children) {
             ChildField there = other.child(child.number());
-            if (there != null) {
-                Stream.concat(Stream.of(there.name()), there.otherNames().stream())
-                        .filter(name -> !byName.containsKey(name))
-                        .forEach(child::addOtherName);
-                child.type().rememberNamesOf(there.type(), visited);
+            if (there == null) {
+                continue;
             }
+            // With another type too, it may be an unrelated field that another branch has given the same number.
+            if (there.type().fullName().equals(child.type().fullName())) {
+                Stream.concat(Stream.of(there.name()), there.otherNames().stream())
+                        .filter(name -> descriptor().findFieldByName(name) == null)
+                        .forEach(child::addOtherName);
+            }
+            child.type().rememberNamesOf(there.type(), visited);
         }
     }
 
@@ -132,9 +136,15 @@ public final class NodeType {
         return Collections.unmodifiableList(inNameOrder);
     }
 
-    /** Returns the child field with a proto name, or null if there is none. */
+    /** Returns the child field with a proto name or one of its other names, or null if there is none. */
     public @Nullable ChildField child(String name) {
-        return byName.get(name);
+        ChildField named = byName.get(name);
+        return named != null
+                ? named
+                : children.stream()
+                        .filter(child -> child.isNamed(name))
+                        .findFirst()
+                        .orElse(null);
     }
 
     /** Returns the child field with a number, or null if there is none. */

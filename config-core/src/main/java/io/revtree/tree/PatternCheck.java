@@ -58,7 +58,7 @@ final class PatternCheck {
                 continue;
             }
             for (ChildField field : place.type.children()) {
-                long below = pattern.advance(place.positions, field.name());
+                long below = pattern.advance(place.positions, field::isNamed);
                 visit(new Place(field.type(), field.isContainer() ? field : null, below));
             }
         }

@@ -105,7 +105,7 @@ final class PatternSearch implements Iterator<FoundNode> {
         private Iterator<Visit> within(Child child) {
             if (child instanceof Child.Single single) {
                 ChildField field = single.field();
-                long there = pattern.advance(positions, field.name());
+                long there = pattern.advance(positions, field::isNamed);
                 return there == 0
                         ? Collections.emptyIterator()
                         : List.of(new Visit(
@@ -117,7 +117,7 @@ final class PatternSearch implements Iterator<FoundNode> {
                                 .iterator();
             }
             if (child instanceof Child.Many many) {
-                long inside = pattern.advance(positions, many.field().name());
+                long inside = pattern.advance(positions, many.field()::isNamed);
                 if (inside != 0) {
                     return children(many.field(), many.container(), inside);
                 }

@@ -58,6 +58,11 @@ final class Call {
         return path == null ? "/" : path;
     }
 
+    /** Returns a URL of this server, which begins with a slash, as the client must write it. */
+    String link(String url) {
+        return PathPrefix.of(request) + url;
+    }
+
     @Nullable
     String header(String name) {
         return request.getHeaders().get(name);

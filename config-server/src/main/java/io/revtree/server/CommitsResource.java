@@ -81,7 +81,7 @@ final class CommitsResource {
             }
             all.add(transaction -> transaction.message(text));
         }
-        all.addAll(new JsonEdits(tree).read(body));
+        all.addAll(new JsonEdits(tree.json(), tree.newest(call)).read(body));
         CommitOutcome outcome = commit(call, base == null ? null : base.text(), all);
         return outcome.reply(tree.json()).with(outcome.commit() == null ? 200 : 201);
     }

@@ -50,7 +50,7 @@ final class Committer {
         boolean hasTurn = false;
         try {
             for (int tries = 1; ; tries++) {
-                branch.refresh();
+                var unused = tries == 1 ? tree.newest(call) : branch.refresh();
                 try (ConfigTransaction transaction = branch.begin()) {
                     edits.accept(transaction);
                     return end(transaction, isDryRun);
@@ -118,7 +118,7 @@ final class Committer {
         if (isDryRun(call)) {
             return previewed(preview.apply(branch));
         }
-        Commit before = branch.refresh().commit();
+        Commit before = tree.newest(call).commit();
         Commit made = commit.apply(branch);
         if (made.id().equals(before.id())) {
             return new CommitOutcome(null, FirstChanges.NONE, List.of());

@@ -178,7 +178,7 @@ final class GrpcTree {
     private void diff(Call call, MessageWriter out) throws IOException {
         String path = call.parameters().text("path");
         ConfigDiff diff = history.diff(call);
-        History.write(diff, history.place(path), change -> out.write(TreeMessages.change(change)));
+        History.write(diff, History.place(diff, path), change -> out.write(TreeMessages.change(change)));
     }
 
     private BlameResponse blame(Call call) {
@@ -190,7 +190,7 @@ final class GrpcTree {
     private GetSchemaResponse schema(Call call) {
         ConfigSnapshot state = tree.state(call);
         String path = call.parameters().text("path");
-        PathType type = tree.json().type(state.canonicalPath(path == null ? "/" : path));
+        PathType type = TreeJson.type(state, path == null ? "/" : path);
         Schema schema = state.schema();
         return GetSchemaResponse.newBuilder()
                 .setType(type.type().getFullName())
@@ -233,7 +233,7 @@ final class GrpcTree {
 
     private CommitResult commit(Call call, CommitRequest request) {
         CommitsResource.checkCount(request.getEditsCount());
-        List<Edit> edits = new MessageEdits(tree).read(request);
+        List<Edit> edits = new MessageEdits(tree.newest(call)).read(request);
         return TreeMessages.result(commits.commit(call, call.parameters().text("base"), edits));
     }
 

@@ -7,6 +7,7 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.FoundNode;
+import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,7 +71,7 @@ final class History {
 
     /**
      * Returns the first changes that a commit made at a path and below, or anywhere if the path is null. There are none
-     * for the first commit, and for one whose parent was pruned.
+     * for the first commit, for one whose parent was pruned, and for one whose schema does not have the path yet.
      */
     List<ConfigChange> summary(Commit commit, @Nullable String path, int max) {
         if (commit.parents().isEmpty()) {
@@ -82,7 +83,7 @@ final class History {
             if (path == null) {
                 return diff.changes(max);
             }
-            ConfigPath place = place(path);
+            ConfigPath place = place(diff, path);
             List<ConfigChange> first = new ArrayList<>();
             diff.forEach(change -> {
                 if (first.size() < max && isBelow(place, change)) {
@@ -90,7 +91,7 @@ final class History {
                 }
             });
             return first;
-        } catch (PrunedRevisionException e) {
+        } catch (PrunedRevisionException | NodeNotFoundException e) {
             return List.of();
         }
     }
@@ -115,8 +116,8 @@ final class History {
     }
 
     /** Returns the place whose changes are wanted: all if the path is null. */
-    ConfigPath place(@Nullable String path) {
-        return path == null ? ConfigPath.ROOT : tree.root().head().canonicalPath(path);
+    static ConfigPath place(ConfigDiff diff, @Nullable String path) {
+        return path == null ? ConfigPath.ROOT : diff.canonicalPath(path);
     }
 
     private static boolean isBelow(ConfigPath place, ConfigChange change) {
@@ -163,7 +164,7 @@ final class History {
         String after = call.parameters().text("after");
         int limit = call.parameters().limit();
         call.parameters().refuseOthers();
-        tree.root().checkPattern(pattern);
+        state.checkPattern(pattern);
         TreeJson json = tree.json();
         List<Predicate<Message>> tests =
                 conditions.stream().map(condition -> condition.test(json)).toList();

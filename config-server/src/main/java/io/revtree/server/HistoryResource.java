@@ -53,7 +53,7 @@ final class HistoryResource {
             Commit next = page.next();
             if (next != null) {
                 out.name("next")
-                        .value("/v1/log?at=" + next.id() + "&limit=" + limit
+                        .value(call.link("/v1/log?at=") + next.id() + "&limit=" + limit
                                 + (shown == 0 ? "" : "&changes=" + shown)
                                 + (path == null ? "" : "&path=" + TreeUrl.parameter(path)));
             }
@@ -74,7 +74,7 @@ final class HistoryResource {
             }
             return Reply.text("application/json-patch+json", diff.toJsonPatch() + "\n");
         }
-        ConfigPath place = history.place(path);
+        ConfigPath place = History.place(diff, path);
         TreeJson json = tree.json();
         return Reply.json(out -> {
             AtomicInteger count = new AtomicInteger();
@@ -138,7 +138,7 @@ final class HistoryResource {
     }
 
     private static String next(Call call, FoundPage page) {
-        StringBuilder next = new StringBuilder("/v1/find?pattern=")
+        StringBuilder next = new StringBuilder(call.link("/v1/find?pattern="))
                 .append(TreeUrl.parameter(call.parameters().required("pattern")));
         History.conditions(call)
                 .forEach(condition -> next.append("&where=").append(TreeUrl.parameter(condition.toString())));

@@ -1,7 +1,6 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
-import io.revtree.MergeConflictException;
 import io.revtree.TransactionId;
 import java.io.IOException;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -120,6 +120,13 @@ final class HttpApi extends Handler.Abstract {
                 .add("/v1/restore", call -> merges.reply(call, "restore"))
                 .add(TRANSACTIONS + "/*", call -> transaction(tree, call));
         return metrics == null ? routes : routes.add(ServerMetrics.PATH, metrics::reply);
+    }
+
+    /** Returns whether a path begins like one that the server answers. */
+    static boolean isOwnPath(String path) {
+        return PageResource.has(path)
+                || Stream.of("/v1", "/livez", "/readyz", LoginResource.CODE_PATH, ServerMetrics.PATH)
+                        .anyMatch(own -> Routes.isAt(path, own));
     }
 
     @Override
@@ -308,7 +315,7 @@ final class HttpApi extends Handler.Abstract {
             default -> status < 500 ? FaultKind.INVALID : FaultKind.INTERNAL;
         };
         String message = String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE));
-        send(Problem.of(new HttpFault(status, kind, message), null), request, response, callback);
+        send(Problem.of(new HttpFault(status, kind, message), tree.json()), request, response, callback);
         return true;
     }
 
@@ -338,7 +345,7 @@ final class HttpApi extends Handler.Abstract {
         response.reset();
         site.share(request, response);
         try {
-            Reply reply = Problem.of(fault, fault instanceof MergeConflictException ? json() : null);
+            Reply reply = Problem.of(fault, tree.json());
             if (reply.status() == 500) {
                 LOG.warn(
                         "{} {} failed",
@@ -349,14 +356,6 @@ final class HttpApi extends Handler.Abstract {
             send(reply.status() == 401 ? reply.with("WWW-Authenticate", "Bearer") : reply, request, response, callback);
         } catch (IOException | RuntimeException e) {
             callback.failed(e);
-        }
-    }
-
-    private @Nullable TreeJson json() {
-        try {
-            return tree.json();
-        } catch (RuntimeException e) { // the store is away
-            return null;
         }
     }
 }

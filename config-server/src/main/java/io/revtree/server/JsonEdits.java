@@ -19,9 +19,10 @@ final class JsonEdits {
     /** The nodes that edits replace or remove with everything below them. */
     private final Set<ConfigPath> replaced = new HashSet<>();
 
-    JsonEdits(ServedTree tree) {
-        this.json = tree.json();
-        this.head = tree.root().head();
+    /** @param head the state that is edited */
+    JsonEdits(TreeJson json, ConfigSnapshot head) {
+        this.json = json;
+        this.head = head;
     }
 
     /** Returns all that a body asks for: its conditions, then its edits. */
@@ -84,9 +85,7 @@ final class JsonEdits {
 
     private Message value(JsonPart edit, String path) {
         return json.codec()
-                .read(
-                        edit.required("value"),
-                        json.type(head.canonicalPath(path)).type());
+                .read(edit.required("value"), TreeJson.type(head, path).type());
     }
 
     /** Refuses a depth that contradicts an op which has only one. */

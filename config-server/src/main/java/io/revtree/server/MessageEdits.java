@@ -20,12 +20,11 @@ import java.util.Set;
 /** Reads the edits and conditions of a commit whose values are protobuf messages. */
 final class MessageEdits {
 
-    private final TreeJson types;
     private final ConfigSnapshot head;
 
-    MessageEdits(ServedTree tree) {
-        this.types = tree.json();
-        this.head = tree.root().head();
+    /** @param head the state that is edited */
+    MessageEdits(ConfigSnapshot head) {
+        this.head = head;
     }
 
     /** Returns all that a request asks for: its conditions, then its edits. */
@@ -74,7 +73,7 @@ final class MessageEdits {
     }
 
     private Message value(Any value, String path, String name) {
-        Descriptor type = types.type(head.canonicalPath(path)).type();
+        Descriptor type = TreeJson.type(head, path).type();
         String expected = type.getFullName();
         String given = value.getTypeUrl().substring(value.getTypeUrl().lastIndexOf('/') + 1);
         if (!given.equals(expected)) {

@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 
@@ -9,14 +10,19 @@ final class OpenApi {
 
     static final String PATH = "/v1/openapi.json";
 
+    private static final String SERVERS = "\"servers\": [{\"url\": \"%s\"}]";
+
     private OpenApi() {}
 
     static Reply reply(Call call) {
         HttpApi.allowReads(call);
         call.parameters().refuseOthers();
+        String url = call.link("").isEmpty() ? "/" : call.link("");
         return new Reply(200, Map.of(), Reply.JSON, out -> {
             try (InputStream in = Objects.requireNonNull(OpenApi.class.getResourceAsStream("openapi.json"))) {
-                long unused = in.transferTo(out);
+                String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                out.write(text.replace(SERVERS.formatted("/"), SERVERS.formatted(url))
+                        .getBytes(StandardCharsets.UTF_8));
             }
         });
     }

@@ -7,7 +7,6 @@ import io.revtree.MergeConflictException;
 import io.revtree.UnknownCommitException;
 import java.util.List;
 import org.eclipse.jetty.http.HttpStatus;
-import org.jspecify.annotations.Nullable;
 
 /** Turns faults into responses with problem details (RFC 9457). */
 final class Problem {
@@ -22,9 +21,9 @@ final class Problem {
     /**
      * Returns the response for a fault.
      *
-     * @param json writes the messages of conflicts; null if the fault came before the tree was read
+     * @param json writes the messages of conflicts
      */
-    static Reply of(Throwable fault, @Nullable TreeJson json) {
+    static Reply of(Throwable fault, TreeJson json) {
         HttpFault own = fault instanceof HttpFault refused ? refused : null;
         FaultKind kind = own == null ? FaultKind.of(fault) : own.kind();
         int status = own == null ? status(kind) : own.status();
@@ -43,7 +42,7 @@ final class Problem {
             }
             List<Conflict> conflicts =
                     fault instanceof MergeConflictException conflict ? conflict.conflicts() : List.of();
-            if (json != null && !conflicts.isEmpty()) {
+            if (!conflicts.isEmpty()) {
                 json.conflicts(out, conflicts);
             }
             out.endObject();

@@ -95,7 +95,8 @@ public final class RevtreeServer implements AutoCloseable {
      * @return the URL
      */
     public URI loginUri(String author) {
-        return uri.resolve(LoginResource.CODE_PATH + "?code=" + sessions.newCode(new Caller(author, Role.ADMIN, true)));
+        return URI.create(
+                uri + LoginResource.CODE_PATH + "?code=" + sessions.newCode(new Caller(author, Role.ADMIN, true)));
     }
 
     /** Stops the server: it takes no more requests, ends all watches, and waits up to 30 s for requests in progress. */
@@ -151,6 +152,8 @@ public final class RevtreeServer implements AutoCloseable {
         private @Nullable PortTls tls;
         private boolean isBehindProxy;
         private boolean isUnsafe;
+        private boolean isStrict;
+        private String pathPrefix = "";
         private boolean hasLogin = true;
         private int port;
         private int bodyBytesMax = 16 << 20;
@@ -235,6 +238,28 @@ public final class RevtreeServer implements AutoCloseable {
          */
         public Builder behindProxy() {
             isBehindProxy = true;
+            return this;
+        }
+
+        /**
+         * Serves everything below a path, which links in answers then begin with. A proxy may pass it on or strip it.
+         *
+         * @param prefix a path such as {@code /revtree}
+         * @return this builder
+         * @throws IllegalArgumentException if it is not a plain path, or begins like one of the server's own
+         */
+        public Builder pathPrefix(String prefix) {
+            pathPrefix = PathPrefix.check(prefix);
+            return this;
+        }
+
+        /**
+         * Refuses edits that change READ_ONLY fields of existing nodes, as {@link io.revtree.CommitOptions#strict} does.
+         *
+         * @return this builder
+         */
+        public Builder strict() {
+            isStrict = true;
             return this;
         }
 
@@ -400,13 +425,13 @@ public final class RevtreeServer implements AutoCloseable {
 
             Sessions sessions = new Sessions();
             logins.add(0, sessions);
-            ServedTree tree = new ServedTree(root);
+            ServedTree tree = new ServedTree(root, isStrict);
             WatchResource watches = new WatchResource(tree);
             StoreResource storeResource = new StoreResource(store);
             SiteGuard site = new SiteGuard(Set.copyOf(hosts), Set.copyOf(origins));
             BodyLimit limit = new BodyLimit(bodyBytesMax, bodyBytesPerSecond);
             HttpApi api = new HttpApi(tree, site, sessions, logins, limit, watches, storeResource, metrics);
-            jetty.setHandler(new GracefulHandler(api));
+            jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, api)));
             jetty.setErrorHandler(api::refused);
             try {
                 jetty.start();
@@ -460,7 +485,7 @@ public final class RevtreeServer implements AutoCloseable {
         private URI uri(ServerConnector connector) {
             String host = new InetSocketAddress(connector.getHost(), 0).getHostString();
             return URI.create((tls == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host)
-                    + ":" + connector.getLocalPort());
+                    + ":" + connector.getLocalPort() + pathPrefix);
         }
     }
 }

@@ -1,20 +1,27 @@
 package io.revtree.server;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
-import org.jspecify.annotations.Nullable;
+import io.revtree.Schema;
+import io.revtree.json.JsonCodec;
 
 /** The tree as requests see it: the state and the branch that they name, and the JSON of its schema. Thread-safe. */
 final class ServedTree {
 
-    private final ConfigRoot root;
-    private volatile @Nullable TreeJson json;
+    /** Attribute of a request with the result of {@link #newest}. */
+    private static final String NEWEST = "io.revtree.newest";
 
-    ServedTree(ConfigRoot root) {
+    private final ConfigRoot root;
+    private final CommitOptions options;
+    private final TreeJson json;
+
+    /** @param isStrict whether edits of READ_ONLY fields are refused */
+    ServedTree(ConfigRoot root, boolean isStrict) {
         this.root = root;
+        this.options = isStrict ? CommitOptions.standard().strict() : CommitOptions.standard();
+        this.json = new TreeJson(JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes));
     }
 
     ConfigRoot root() {
@@ -30,20 +37,26 @@ final class ServedTree {
     /** Returns the branch that the parameter {@code branch} names, for commits by the caller. */
     ConfigBranch branch(Call call) {
         String name = call.parameters().text("branch");
-        CommitOptions options = CommitOptions.standard().author(call.caller().name());
+        CommitOptions own = options.author(call.caller().name());
         String message = call.parameters().text("message");
         ConfigBranch branch = name == null || name.equals(root.name()) ? root : root.branch(name);
-        return branch.with(message == null ? options : options.message(message));
+        return branch.with(message == null ? own : own.message(message));
     }
 
-    /** Returns the JSON forms for the schema that the tree has now. */
-    TreeJson json() {
-        Descriptor type = root.get("/").getDescriptorForType();
-        TreeJson known = json;
-        if (known == null || known.root() != type) {
-            known = TreeJson.of(root.head(), type);
-            json = known;
+    /**
+     * Returns the state that a request edits: the newest one of its {@link #branch}, by whose schema the request is read.
+     * The store is asked once for each request.
+     */
+    ConfigSnapshot newest(Call call) {
+        if (call.request().getAttribute(NEWEST) instanceof ConfigSnapshot known) {
+            return known;
         }
-        return known;
+        ConfigSnapshot newest = branch(call).refresh();
+        call.request().setAttribute(NEWEST, newest);
+        return newest;
+    }
+
+    TreeJson json() {
+        return json;
     }
 }

@@ -11,12 +11,11 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Supplier;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /** Events as browsers read them: a name, the commit as the id, and JSON. */
-record ServerSentEvents(Supplier<TreeJson> json) implements EventFormat {
+record ServerSentEvents(TreeJson json) implements EventFormat {
 
     @Override
     public byte[] position(CommitId commit) {
@@ -36,13 +35,13 @@ record ServerSentEvents(Supplier<TreeJson> json) implements EventFormat {
         try (JsonWriter out = new JsonWriter(data)) {
             if (event instanceof Committed committed) {
                 name = "commit";
-                json.get().commit(out, committed.commit(), FirstChanges.of(committed.changes()));
+                json.commit(out, committed.commit(), FirstChanges.of(committed.changes()));
             } else if (event instanceof Skipped skipped) {
                 name = "skipped";
                 out.beginObject();
                 out.name("from").value(skipped.from().id().toString());
                 out.name("to").value(skipped.to().id().toString());
-                json.get().changes(out, FirstChanges.of(skipped.changes()));
+                json.changes(out, FirstChanges.of(skipped.changes()));
                 out.endObject();
             } else if (event instanceof Resync resync) {
                 name = "state";

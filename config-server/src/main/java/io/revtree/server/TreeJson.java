@@ -7,7 +7,6 @@ import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Conflict;
 import io.revtree.json.JsonCodec;
@@ -15,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the JSON of nodes, commits, changes and conflicts for a tree of one schema. Immutable. */
+/** Reads and writes the JSON of nodes, commits, changes and conflicts, each by its own schema. Thread-safe. */
 final class TreeJson {
 
     /**
@@ -26,30 +25,20 @@ final class TreeJson {
      */
     record PathType(Descriptor type, boolean isContainer) {}
 
-    private final Descriptor root;
     private final JsonCodec codec;
 
-    private TreeJson(Descriptor root, JsonCodec codec) {
-        this.root = root;
+    TreeJson(JsonCodec codec) {
         this.codec = codec;
-    }
-
-    static TreeJson of(ConfigSnapshot state, Descriptor root) {
-        return new TreeJson(root, new JsonCodec(root, state.schema().anyTypes()));
-    }
-
-    Descriptor root() {
-        return root;
     }
 
     JsonCodec codec() {
         return codec;
     }
 
-    /** Returns the type that a path has according to the schema, whether or not there is a node. */
-    PathType type(ConfigPath path) {
-        PathType current = new PathType(root, false);
-        for (String segment : path.segments()) {
+    /** Returns the type that a path has by the schema of a state, whether or not there is a node. */
+    static PathType type(ConfigSnapshot state, String path) {
+        PathType current = new PathType(state.get("/").getDescriptorForType(), false);
+        for (String segment : state.canonicalPath(path).segments()) {
             if (current.isContainer()) {
                 current = new PathType(current.type(), false);
             } else {

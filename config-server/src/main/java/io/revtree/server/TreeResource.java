@@ -60,7 +60,7 @@ final class TreeResource {
         int depth = call.parameters().depth();
         TreeJson json = tree.json();
         ConfigPath place = state.canonicalPath(path);
-        boolean isContainer = json.type(place).isContainer();
+        boolean isContainer = TreeJson.type(state, path).isContainer();
         int limit = isContainer ? call.parameters().limit() : 0;
         String after = isContainer ? call.parameters().text("after") : null;
         String begins = isContainer ? call.parameters().text("begins") : null;
@@ -72,7 +72,7 @@ final class TreeResource {
         if (Preconditions.isKnown(call, tag.toString())) {
             reply = Reply.empty(304);
         } else if (isContainer) {
-            reply = list(state, place, depth, new PageRequest(after, limit, begins == null ? "" : begins));
+            reply = list(call, state, place, depth, new PageRequest(after, limit, begins == null ? "" : begins));
         } else {
             Message node = state.get(path, depth);
             reply = Reply.text(Reply.JSON, json.codec().pretty(node) + "\n");
@@ -80,7 +80,7 @@ final class TreeResource {
         return reply.with("ETag", tag.header()).with("Revtree-Commit", commit);
     }
 
-    private Reply list(ConfigSnapshot state, ConfigPath container, int depth, PageRequest page) {
+    private Reply list(Call call, ConfigSnapshot state, ConfigPath container, int depth, PageRequest page) {
         TreeJson json = tree.json();
         ContainerPage shown = ContainerPage.read(state, container, page);
         return Reply.json(out -> {
@@ -95,7 +95,7 @@ final class TreeResource {
             }
             out.endArray();
             if (!shown.isLast()) {
-                String url = TreeUrl.of(container);
+                String url = call.link(TreeUrl.of(container));
                 out.name("next")
                         .value(url + (url.contains("?") ? "&" : "?") + "at="
                                 + state.commit().id() + "&after="
@@ -143,7 +143,7 @@ final class TreeResource {
 
     private Message message(Call call, String path, boolean inContainer) {
         TreeJson json = tree.json();
-        PathType type = json.type(tree.root().head().canonicalPath(path));
+        PathType type = TreeJson.type(tree.newest(call), path);
         if (type.isContainer() != inContainer) {
             throw new NotAContainerException(
                     path,
@@ -192,11 +192,11 @@ final class TreeResource {
             return reply;
         }
         boolean isAdded = call.method().equals("POST");
-        ConfigPath created = created(outcome, tree.root().head().canonicalPath(path), isAdded);
+        ConfigPath created = created(outcome, tree.newest(call).canonicalPath(path), isAdded);
         if (created == null) {
             return isAdded ? reply.with(201) : reply;
         }
-        return reply.with(201).with("Location", TreeUrl.of(created));
+        return reply.with(201).with("Location", call.link(TreeUrl.of(created)));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.revtree.server;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigBranch;
+import io.revtree.ConfigSnapshot;
 import io.revtree.FaultKind;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
@@ -45,7 +46,7 @@ final class WatchResource implements AutoCloseable {
 
     WatchResource(ServedTree tree) {
         this.tree = tree;
-        this.texts = new ServerSentEvents(tree::json);
+        this.texts = new ServerSentEvents(tree.json());
     }
 
     /** Sends heart-beats from now on, with this time between them. */
@@ -118,11 +119,12 @@ final class WatchResource implements AutoCloseable {
         String from = call.parameters().text("from");
         call.parameters().refuseOthers();
         ConfigBranch branch = name == null ? tree.root() : tree.root().branch(name);
-        branch.checkPattern(pattern);
         if (name != null && isDeleted(branch)) {
             throw deleted(name);
         }
-        CommitId start = start(branch, resumed == null || resumed.isEmpty() ? from : resumed);
+        ConfigSnapshot newest = branch.refresh();
+        newest.checkPattern(pattern);
+        CommitId start = start(newest, resumed == null || resumed.isEmpty() ? from : resumed);
         if (isClosed || streams.size() >= STREAMS_MAX) {
             throw new HttpFault(503, FaultKind.TRY_AGAIN, "the server takes no more watches for now; try again");
         }
@@ -138,9 +140,9 @@ final class WatchResource implements AutoCloseable {
         }
     }
 
-    private CommitId start(ConfigBranch branch, @Nullable String from) {
+    private CommitId start(ConfigSnapshot newest, @Nullable String from) {
         if (from == null || from.isEmpty()) {
-            return branch.refresh().commit().id();
+            return newest.commit().id();
         }
         try {
             return CommitId.parse(from); // also of a commit that was pruned, whose watch begins with the state

@@ -168,7 +168,7 @@ class OpenApiTest {
 
     @Test
     void everyRouteIsDescribedAndNoOther() {
-        ServedTree tree = new ServedTree(network.root);
+        ServedTree tree = new ServedTree(network.root, false);
         Set<String> routes = HttpApi.routes(tree, new Committer(tree), metrics).names().stream()
                 .map(route -> route.replace("/*", ""))
                 .filter(route -> !NOT_DESCRIBED.contains(route))
