@@ -68,7 +68,7 @@ final class CommitsResource {
     }
 
     private Reply commit(Call call) {
-        JsonPart body = JsonPart.parse("the body", call.body(Reply.JSON), Map.of("$.edits", EDITS_MAX));
+        JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", EDITS_MAX));
         body.refuseOthers("message", "base", "require", "edits");
         JsonPart message = body.member("message");
         JsonPart base = body.member("base");

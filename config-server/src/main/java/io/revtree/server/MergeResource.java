@@ -25,6 +25,7 @@ final class MergeResource {
         if (!call.method().equals("POST")) {
             throw HttpApi.notAllowed(call, "POST");
         }
+        JsonBody.refuse(call);
         return make(call, action).reply(tree.json());
     }
 

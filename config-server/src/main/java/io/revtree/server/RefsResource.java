@@ -58,9 +58,11 @@ final class RefsResource {
                         : reply(commit);
             }
             case "PUT" -> {
+                JsonBody.refuse(call);
                 return reply(set(call, name));
             }
             case "DELETE" -> {
+                JsonBody.refuse(call);
                 call.parameters().refuseOthers();
                 delete(call, name);
                 return Reply.empty(204);

@@ -11,7 +11,6 @@ import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
 import io.revtree.PageRequest;
-import io.revtree.json.JsonPart;
 import io.revtree.server.TreeJson.PathType;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -119,7 +118,7 @@ final class TreeResource {
     }
 
     private Reply patch(Call call, String path) {
-        return write(call, path, 0, new Patch(path, body(call, Patch.TYPE), tree.json())::apply);
+        return write(call, path, 0, new Patch(path, JsonBody.read(call, Patch.TYPE, Map.of()), tree.json())::apply);
     }
 
     private Reply add(Call call, String path) {
@@ -128,6 +127,7 @@ final class TreeResource {
     }
 
     private Reply remove(Call call, String path) {
+        JsonBody.refuse(call);
         return write(call, path, -1, transaction -> transaction.remove(path));
     }
 
@@ -149,11 +149,7 @@ final class TreeResource {
                     path,
                     inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
         }
-        return json.codec().read(body(call, Reply.JSON), type.type());
-    }
-
-    private static JsonPart body(Call call, String type) {
-        return JsonPart.parse("the body", call.body(type), Map.of());
+        return json.codec().read(JsonBody.read(call, Reply.JSON, Map.of()), type.type());
     }
 
     /**

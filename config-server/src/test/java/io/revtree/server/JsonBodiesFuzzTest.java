@@ -100,7 +100,8 @@ class JsonBodiesFuzzTest {
         switch (random.nextInt(8)) {
             case 0 -> tokens.remove(at);
             case 1 -> tokens.add(at, random.nextBoolean() ? any(FOREIGN) : ",");
-            case 2 -> tokens.addAll(at, List.copyOf(tokens.subList(at, Math.min(at + 4, tokens.size())))); // a member twice
+            case 2 ->
+                tokens.addAll(at, List.copyOf(tokens.subList(at, Math.min(at + 4, tokens.size())))); // a member twice
             case 3 -> replaceValue(tokens, any(tokens));
             default -> replaceValue(tokens, any(FOREIGN));
         }

@@ -95,6 +95,19 @@ class JsonBodiesTest {
     }
 
     @Test
+    void aRouteThatReadsNoBodyRefusesOne() {
+        String form = "application/x-www-form-urlencoded";
+        assertRefused(() -> network.send("POST", "/v1/revert?rev=main", form, "dry_run=true"), "query");
+        assertRefused(() -> network.send("DELETE", "/v1/tree" + DEVICE, form, "dry_run=true"), "query");
+        assertRefused(() -> network.send("PUT", "/v1/tags/v1", Reply.JSON, "{\"at\": \"main~1\"}"), "query");
+        assertThat(network.root.tags()).isEmpty();
+
+        assertThat(network.send("PUT", "/v1/tags/v1", Reply.JSON, "{}\n").statusCode())
+                .isEqualTo(200);
+        assertRefused(() -> network.send("DELETE", "/v1/tags/v1", form, "dry_run=true"), "query");
+    }
+
+    @Test
     void anErrorNamesItsEditAndItsLine() {
         assertRefused(
                 () -> commit("{\"edits\": [" + REMOVE + ",\n{\"op\": \"patch\", \"path\": \"" + DEVICE

@@ -92,8 +92,13 @@ class PreconditionsTest {
                             "merge?rev=main",
                             "revert?rev=main",
                             "cherry-pick?rev=main")) {
-                        HttpResponse<String> response =
-                                network.send("POST", "/v1/" + route, Reply.JSON, edits, header, value);
+                        HttpResponse<String> response = network.send(
+                                "POST",
+                                "/v1/" + route,
+                                Reply.JSON,
+                                route.equals("commits") ? edits : "",
+                                header,
+                                value);
                         assertThat(response.statusCode()).as(route).isEqualTo(400);
                         assertThat(response.body()).contains(header, "base", "require");
                     }
