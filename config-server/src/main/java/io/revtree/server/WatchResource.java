@@ -51,7 +51,7 @@ final class WatchResource implements AutoCloseable {
 
     /** Sends heart-beats from now on, with this time between them. */
     void start(Scheduler scheduler, long millis) {
-        long pause = Math.min(millis, CHECK_MILLIS_MAX);
+        long pause = Math.max(1, Math.min(millis, CHECK_MILLIS_MAX));
         var unused = checks.scheduleWithFixedDelay(this::closeDeleted, pause, pause, TimeUnit.MILLISECONDS);
         scheduleBeat(scheduler, millis);
     }
