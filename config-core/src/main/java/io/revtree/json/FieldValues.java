@@ -60,6 +60,17 @@ public final class FieldValues {
                 && !field.getMessageType().getFile().getPackage().equals("google.protobuf");
     }
 
+    /** Returns the key of a map as JSON writes it: {@code 7} for {@code 007}. A text that is not such a key is returned as it is. */
+    public static String mapKey(FieldDescriptor map, String spelling) {
+        FieldDescriptor key = map.getMessageType().findFieldByName("key");
+        try {
+            return Scalars.json(key, Scalars.value(key, new JsonPrimitive(spelling)))
+                    .getAsString();
+        } catch (UnfitJsonException e) {
+            return spelling;
+        }
+    }
+
     /**
      * Returns the value of a field on one line, or {@code unset} if it has none.
      *
