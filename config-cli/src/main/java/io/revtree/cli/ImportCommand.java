@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import io.revtree.json.JsonSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +28,7 @@ final class ImportCommand extends WriteCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "PATH",
-            description = "The node to replace or to add; by default /.")
+            description = "The node to replace or to add, or a container whose children FILE lists; by default /.")
     private @Nullable String path;
 
     @Option(names = "--at-path", paramLabel = "PATH", description = "The same as PATH behind FILE.")
@@ -49,15 +48,8 @@ final class ImportCommand extends WriteCommand {
         }
         String place = path != null ? path : atPath != null ? atPath : "/";
         Format syntax = format == null ? Format.ofFile(file) : format;
-        JsonSource text = syntax.source(TextInput.read(file, terminal().in()));
-        String source = file.equals("-") ? "stdin" : file;
-        return (tree, transaction) -> {
-            PathType target = PathType.of(tree, place);
-            if (target.container()) {
-                throw new CommandFault(
-                        place + " is a container; import the node above it, or one child at " + place + "/KEY");
-            }
-            transaction.put(place, tree.json().parseWhole(text, target.type(), source));
-        };
+        SubtreeText text = new SubtreeText(
+                syntax.source(TextInput.read(file, terminal().in())), file.equals("-") ? "stdin" : file);
+        return (tree, transaction) -> text.put(place, tree, transaction);
     }
 }

@@ -228,7 +228,7 @@ class WritingTest {
         revtree.runWith("{\"id\": \"b\"}", "import", "-", "/devices/a").fails(1, "/devices/a");
         revtree.runWith("{}", "import", "-", "/devices/a", "--at-path", "/devices/a")
                 .fails(2, "give the path once");
-        revtree.runWith("[]", "import", "-", "--at-path", "/devices").fails(1, "/devices is a container");
+        revtree.runWith("{}", "import", "-", "--at-path", "/devices").fails(1, "/devices is a container");
     }
 
     @Test
