@@ -93,8 +93,8 @@ final class EditCommand extends CommitCommand {
             String place = state.canonicalPath(node).toString();
             return EditedFile.create(
                     terminal().temporaryFolder(),
-                    "." + format(),
-                    new EditedFile.Origin(place, branch(), state.commit().id().toString()),
+                    format(),
+                    new EditHeader(place, branch(), state.commit().id().toString(), null),
                     tree.json().whole(state.getDeep(place), format()),
                     this::noteKept);
         }
@@ -105,8 +105,8 @@ final class EditCommand extends CommitCommand {
     }
 
     private EditedFile resume(String name) {
-        EditedFile earlier = EditedFile.resume(name, this::noteKept);
-        String branch = earlier.origin().branch();
+        EditedFile earlier = EditedFile.resume(name, format(), this::noteKept);
+        String branch = earlier.header().branch();
         if (!branch.equals(branch())) {
             throw usage("the text in " + name + " is for another branch; add --branch " + Text.quoted(branch));
         }
@@ -146,7 +146,7 @@ final class EditCommand extends CommitCommand {
             this.edited = edited;
             this.text = text;
             this.choices = choices;
-            this.place = edited.origin().path();
+            this.place = edited.header().path();
         }
 
         @Override
@@ -183,17 +183,11 @@ final class EditCommand extends CommitCommand {
 
         /** Begins a transaction on the state that the user edited, and puts the text into it. */
         private ConfigTransaction begin(OpenTree tree, ConfigBranch branch) {
-            ConfigTransaction transaction = branch.begin(edited.origin().commit());
+            ConfigTransaction transaction = branch.begin(edited.header().commit());
             boolean isReady = false;
             try {
                 ConflictMarks.checkDecided(text);
-                transaction.put(
-                        place,
-                        tree.json()
-                                .parseWhole(
-                                        format().source(text),
-                                        PathType.of(tree, place).type(),
-                                        "the text"));
+                new SubtreeText(format().source(text), "the text").put(place, tree, transaction);
                 isReady = true;
                 return transaction;
             } catch (CommandFault | ConfigException e) {
@@ -221,9 +215,12 @@ final class EditCommand extends CommitCommand {
             List<String> places =
                     conflicts.stream().map(ConflictLines::place).distinct().toList();
             edited.show(
-                    new EditedFile.Origin(place, branch.name(), head.toString()),
-                    ConflictMarks.mark(places, users -> version(users, tree, branch, head), branch.name()),
-                    "others changed the same values meanwhile. Keep one of the two versions at each mark.");
+                    new EditHeader(
+                            place,
+                            branch.name(),
+                            head.toString(),
+                            "others changed the same values meanwhile. Keep one of the two versions at each mark."),
+                    ConflictMarks.mark(places, users -> version(users, tree, branch, head), branch.name()));
         }
 
         /** Returns the merged text, with the user's version at some places and that of the branch at all others. */

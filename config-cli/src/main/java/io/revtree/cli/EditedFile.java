@@ -5,53 +5,39 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Temporary file in which a user edits a node. Comment lines on top say what the text was made from, so that a later
- * command can continue with it. The file is deleted when its text is committed, or when the user has typed nothing.
- * Otherwise it stays, and the user is told its name.
+ * Temporary file in which a user edits a node, below an {@link EditHeader}. The file is deleted when its text is committed, or when the
+ * user has typed nothing. Otherwise it stays, and the user is told its name.
+ *
+ * <p>JSON has no comments, and the editor can be a program such as jq. So the header of JSON waits in a second file while the editor is
+ * open, unless it has a problem to show.
  */
 final class EditedFile implements AutoCloseable {
 
-    private static final String HELP =
-            "Save the file and leave the editor to commit your changes. An unchanged or empty file commits nothing.";
-    private static final String PATH = "# Path: ";
-    private static final String BRANCH = "# Branch: ";
-    private static final String COMMIT = "# Commit: ";
-    private static final int HEADER_LINES = 4;
+    private static final String HEADER_SPACE = "\n".repeat(EditHeader.LINES);
 
     private final Path file;
+    private final Format format;
     private final Consumer<String> kept;
 
-    /** Does what {@link #close} does when the process is ended from outside. */
+    /** Does what {@link #close} does when the process is ended from outside. The editor may still save its text, so it writes nothing. */
     private final Thread hook = new Thread(this::leave, "revtree-edited-file");
 
-    private volatile Origin origin;
+    private volatile EditHeader header;
 
-    /** The text as the user last got it; null if it is from an earlier command. */
+    /** The text as the user last got it, without spaces at its end; null if it is from an earlier command. */
     private volatile @Nullable String shown;
-
-    /** Reason why the text shown could not be committed; null if the text is that of the tree. */
-    private volatile @Nullable String problem;
 
     /** True if the text is no longer needed. */
     private volatile boolean discarded;
 
-    /**
-     * The state from which a text was made.
-     *
-     * @param path the node
-     * @param branch the branch to commit to
-     * @param commit the id of the commit that has this state
-     */
-    record Origin(String path, String branch, String commit) {}
-
-    private EditedFile(Path file, Origin origin, Consumer<String> kept) {
+    private EditedFile(Path file, Format format, EditHeader header, Consumer<String> kept) {
         this.file = file;
-        this.origin = origin;
+        this.format = format;
+        this.header = header;
         this.kept = kept;
         Runtime.getRuntime().addShutdownHook(hook);
     }
@@ -60,18 +46,17 @@ final class EditedFile implements AutoCloseable {
      * Creates a file for a text.
      *
      * @param folder where to put the file
-     * @param ending the end of its name, by which editors know the format
      * @param kept called with the name of the file if it stays
      */
-    static EditedFile create(Path folder, String ending, Origin origin, String text, Consumer<String> kept) {
+    static EditedFile create(Path folder, Format format, EditHeader header, String text, Consumer<String> kept) {
         EditedFile created;
         try {
-            created = new EditedFile(Files.createTempFile(folder, "revtree-", ending), origin, kept);
+            created = new EditedFile(Files.createTempFile(folder, "revtree-", "." + format), format, header, kept);
         } catch (IOException e) {
             throw new CommandFault("no temporary file can be written: " + e.getMessage(), e);
         }
         try {
-            created.show(origin, text, null);
+            created.show(header, text);
             return created;
         } catch (CommandFault e) {
             created.discard();
@@ -81,44 +66,51 @@ final class EditedFile implements AutoCloseable {
     }
 
     /** Continues with a file that an earlier command left. */
-    static EditedFile resume(String name, Consumer<String> kept) {
-        List<String> header = TextInput.read(name, InputStream.nullInputStream())
-                .lines()
-                .limit(HEADER_LINES)
-                .toList();
-        Origin origin = new Origin(value(PATH, header), value(BRANCH, header), value(COMMIT, header));
-        if (List.of(origin.path(), origin.branch(), origin.commit()).contains("")) {
+    static EditedFile resume(String name, Format format, Consumer<String> kept) {
+        Path file = Path.of(name);
+        EditHeader header = EditHeader.parse(read(file));
+        if (header == null && Files.exists(headerFile(file))) {
+            header = EditHeader.parse(read(headerFile(file)));
+        }
+        if (header == null) {
             throw new CommandFault(name + " does not begin with the comment lines of revtree edit, which say where its"
                     + " text belongs; import can take a file without them");
         }
-        return new EditedFile(Path.of(name), origin, kept);
+        return new EditedFile(file, format, header, kept);
     }
 
-    private static String value(String name, List<String> header) {
-        return header.stream()
-                .filter(line -> line.startsWith(name))
-                .map(line -> line.substring(name.length()).strip())
-                .findFirst()
-                .orElse("");
+    private static Path headerFile(Path file) {
+        return Path.of(file + ".header");
     }
 
-    Origin origin() {
-        return origin;
+    EditHeader header() {
+        return header;
+    }
+
+    /** Returns the problem that this command has found in the text; null if there is none. */
+    private @Nullable String problem() {
+        return shown == null ? null : header.problem();
     }
 
     /**
      * Lets the user edit the file.
      *
-     * @return the text, with an empty line for each comment line, so that faults have the line numbers of the file; null
-     *     if there is nothing to commit
+     * @return the text, with an empty line for each line of the header, so that faults have the line numbers of the file; null if there
+     *     is nothing to commit
      * @throws CommandFault if the editor failed, or did not change a text that has a problem
      */
     @Nullable
     String edit(TextEditor editor) {
+        String problem = problem();
+        if (format == Format.JSON && problem == null) {
+            write(headerFile(file), header.format());
+            // The line that an earlier command named stays where it was.
+            write(file, (header.problem() == null ? "" : HEADER_SPACE) + text());
+        }
         editor.open(file);
         String text = Files.exists(file) ? text() : "";
         if (!text.isBlank() && !text.stripTrailing().equals(shown)) {
-            return "\n".repeat(HEADER_LINES) + text;
+            return HEADER_SPACE + text;
         }
         if (text.isBlank() || problem == null) {
             discard();
@@ -129,42 +121,36 @@ final class EditedFile implements AutoCloseable {
         throw new CommandFault("nothing was committed: " + problem);
     }
 
-    /** Returns the text without the comment lines on top. */
+    /** Returns the text without the header. Its end stays as it is, because it can be part of a block of YAML. */
     private String text() {
-        List<String> lines = TextInput.read(file.toString(), InputStream.nullInputStream())
-                .lines()
-                .toList();
-        int header = 0;
-        while (header < Math.min(HEADER_LINES, lines.size())
-                && lines.get(header).startsWith("#")) {
-            header++;
-        }
-        return String.join("\n", lines.subList(header, lines.size()));
+        return EditHeader.remove(read(file).replaceAll("\r\n?", "\n"));
+    }
+
+    private static String read(Path file) {
+        return TextInput.read(file.toString(), InputStream.nullInputStream());
     }
 
     /** Shows a problem on top of the text that the user typed. */
-    void showProblem(String newProblem) {
-        show(origin, text(), newProblem.replaceAll("\\s*\\R\\s*", "; "));
+    void showProblem(String problem) {
+        show(header.with(problem), text());
     }
 
-    /**
-     * Replaces the text. The old one is replaced as a whole, so that a full disk loses nothing.
-     *
-     * @param newProblem why the text cannot be committed as it is; null if it is that of the tree
-     */
-    void show(Origin newOrigin, String text, @Nullable String newProblem) {
-        String own = text.stripTrailing();
-        String content = String.join(
-                        "\n",
-                        "# " + (newProblem == null ? HELP : "NOT COMMITTED: " + newProblem),
-                        PATH + newOrigin.path(),
-                        BRANCH + newOrigin.branch(),
-                        COMMIT + newOrigin.commit(),
-                        own)
-                + "\n";
-        Path folder = file.toAbsolutePath().getParent();
+    /** Replaces the header and the text. */
+    void show(EditHeader newHeader, String text) {
+        writeWithHeader(newHeader, text);
+        header = newHeader;
+        shown = text.stripTrailing();
+    }
+
+    private void writeWithHeader(EditHeader newHeader, String text) {
+        write(file, newHeader.format() + text + (text.endsWith("\n") ? "" : "\n"));
+        boolean unused = delete(headerFile(file));
+    }
+
+    /** Replaces a file as a whole, so that a full disk loses nothing. */
+    private static void write(Path file, String content) {
         try {
-            Path next = Files.createTempFile(folder, "revtree-", ".new");
+            Path next = Files.createTempFile(file.toAbsolutePath().getParent(), "revtree-", ".new");
             try {
                 Files.writeString(next, content);
                 Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
@@ -174,9 +160,16 @@ final class EditedFile implements AutoCloseable {
         } catch (IOException e) {
             throw new CommandFault(file + " cannot be written: " + e.getMessage(), e);
         }
-        origin = newOrigin;
-        shown = own;
-        problem = newProblem;
+    }
+
+    /** Deletes a file, and returns whether it is gone. */
+    private static boolean delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Lets the file be deleted, because its text is committed or not wanted. */
@@ -191,26 +184,29 @@ final class EditedFile implements AutoCloseable {
         } catch (IllegalStateException e) {
             return; // The process is ending, and the hook is running.
         }
+        if (isNeeded() && Files.exists(headerFile(file))) {
+            try {
+                writeWithHeader(header, text());
+            } catch (CommandFault e) {
+                // Both files stay, and a later command finds both.
+            }
+        }
         leave();
     }
 
     private void leave() {
-        if (discarded || (problem == null && isUntouched())) {
-            try {
-                Files.deleteIfExists(file);
-                return;
-            } catch (IOException e) {
-                // The user is told of the file.
-            }
+        if (isNeeded() || !delete(file)) {
+            kept.accept(file.toString());
+        } else {
+            boolean unused = delete(headerFile(file));
         }
-        kept.accept(file.toString());
     }
 
-    private boolean isUntouched() {
+    private boolean isNeeded() {
         try {
-            return text().stripTrailing().equals(shown);
+            return !discarded && (problem() != null || !text().stripTrailing().equals(shown));
         } catch (CommandFault e) {
-            return false;
+            return true;
         }
     }
 }

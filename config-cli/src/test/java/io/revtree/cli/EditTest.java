@@ -66,7 +66,6 @@ class EditTest {
         assertThat(revtree.run("log", "-n", "1").lines().get(0))
                 .startsWith(id.substring(0, 12))
                 .endsWith("\teve\tby hand");
-        assertThat(shown(0)).element(1).isEqualTo("# Path: " + OLT);
         assertThat(left()).isEmpty();
     }
 
@@ -91,7 +90,7 @@ class EditTest {
         int line = shown(1).indexOf("  \"vlan\": five,") + 1;
         assertThat(shown(1).get(0)).startsWith("# NOT COMMITTED: ").contains("line " + line);
         assertThat(shown(2).get(0)).startsWith("# NOT COMMITTED: ").contains("olt-9");
-        assertThat(shown(2)).as("each fault replaces the one before").hasSameSizeAs(shown(0));
+        assertThat(shown(2)).as("each fault replaces the one before").hasSameSizeAs(shown(1));
         assertThat(revtree.run("get", OLT).out()).contains("\"vlan\": 7");
         assertThat(left()).isEmpty();
     }
