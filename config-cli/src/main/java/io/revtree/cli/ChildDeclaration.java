@@ -1,6 +1,10 @@
 package io.revtree.cli;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.Schema;
+import io.revtree.schema.ChildRoutes;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A child field that is declared by the option {@code --child} and not in the .proto files. The form is
@@ -22,5 +26,21 @@ record ChildDeclaration(String field, List<String> key) {
                     "--child " + argument + " does not have the form pkg.Message.field or pkg.Message.field=key");
         }
         return new ChildDeclaration(field, key);
+    }
+
+    /** Refuses this declaration if its message is not a node of the schema, so that it would have no effect. */
+    void checkEffect(Schema schema) {
+        String owner = field.substring(0, field.lastIndexOf('.'));
+        List<FieldDescriptor> missing = new ChildRoutes(schema.files()).plainFields(schema.root(), owner);
+        String problem = "--child " + field + " would have no effect, because " + owner;
+        if (missing == null) {
+            throw new CommandFault(problem + " is not reachable from the root " + schema
+                    + " through fields that can be children, unlike those in a map, a oneof or an Any; leave it out");
+        }
+        if (!missing.isEmpty()) {
+            throw new CommandFault(missing.stream()
+                    .map(plain -> " --child " + plain.getFullName() + (plain.isRepeated() ? "[=KEY]" : ""))
+                    .collect(Collectors.joining("", problem + " is not a node itself; add", "")));
+        }
     }
 }

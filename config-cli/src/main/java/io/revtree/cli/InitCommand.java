@@ -83,6 +83,7 @@ final class InitCommand extends StoreCommand {
         Schema.Builder builder = Schema.builder(set, root).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         Schema schema = builder.build();
+        declared.forEach(child -> child.checkEffect(schema));
         try (KvStore store = KvStores.open(url);
                 ConfigRoot tree = ConfigRoot.builder(store, schema)
                         .branch(branch())

@@ -90,8 +90,10 @@ public record Declarations(
     /**
      * Returns the files with the declarations as annotations, and adds to {@code problems} the names that are not in
      * any file.
+     *
+     * @param further the files of types for an Any, in which nothing can be declared
      */
-    FileDescriptorSet addTo(FileDescriptorSet files, List<String> problems) {
+    FileDescriptorSet addTo(FileDescriptorSet files, FileDescriptorSet further, List<String> problems) {
         Set<String> left = new HashSet<>(children.keySet());
         left.addAll(roles.keySet());
         left.addAll(merges.keySet());
@@ -100,11 +102,21 @@ public record Declarations(
             String prefix = file.getPackage().isEmpty() ? "" : file.getPackage() + ".";
             file.getMessageTypeBuilderList().forEach(message -> annotate(message, prefix, left));
         }
-        left.stream()
-                .sorted()
-                .map("%s: declared in code, but no field or message of the schema's files has this name"::formatted)
-                .forEach(problems::add);
+        left.stream().sorted().map(name -> name + ": " + problem(name, further)).forEach(problems::add);
         return annotated.build();
+    }
+
+    private static String problem(String name, FileDescriptorSet further) {
+        Map<String, DescriptorProto> messages = SchemaFiles.messages(further);
+        int dot = name.lastIndexOf('.');
+        DescriptorProto owner = dot < 0 ? null : messages.get(name.substring(0, dot));
+        boolean exists = messages.containsKey(name)
+                || (owner != null
+                        && owner.getFieldList().stream()
+                                .anyMatch(field -> field.getName().equals(name.substring(dot + 1))));
+        return exists
+                ? "it is not reachable from the root and can only stand in an Any, which is one value; leave its declaration out"
+                : "declared, but no field or message of the schema's files has this name";
     }
 
     private void annotate(DescriptorProto.Builder message, String prefix, Set<String> left) {

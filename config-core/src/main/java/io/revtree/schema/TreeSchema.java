@@ -74,7 +74,7 @@ public final class TreeSchema {
         ModuleExports.check(prototype);
         List<String> undeclarable = new ArrayList<>();
         Descriptor type = prototype.getDescriptorForType();
-        FileDescriptorSet files = declarations.addTo(SchemaFiles.of(type), undeclarable);
+        FileDescriptorSet files = declarations.addTo(SchemaFiles.of(type), further, undeclarable);
         Set<String> problems = new LinkedHashSet<>(undeclarable);
         NodeType root = new SchemaCompiler(files, problems).compile(prototype.getDefaultInstanceForType());
         SchemaProblems.refuse(problems);
