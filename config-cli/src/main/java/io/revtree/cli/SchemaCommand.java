@@ -1,13 +1,13 @@
 package io.revtree.cli;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
-import io.revtree.schema.ProtoText;
+import io.revtree.schema.ChildRoutes;
+import io.revtree.schema.SchemaText;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree schema > network.proto",
+            "  revtree schema --dir protos --with-service",
             "  revtree schema --schema network.proto --dry-run",
             "  revtree schema --schema network.proto -m 'add the serial number'"
         })
@@ -57,6 +60,15 @@ final class SchemaCommand extends StoreCommand {
             paramLabel = "FILE",
             description = "Write all stored files to a file, as a FileDescriptorSet.")
     private @Nullable Path descriptorSet;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Write all .proto files that a compiler needs to a folder, and print their names.")
+    private @Nullable Path folder;
+
+    @Option(names = "--with-service", description = "With --dir: add the file of the server's gRPC service.")
+    private boolean withService;
 
     @Option(
             names = "--schema",
@@ -96,10 +108,13 @@ final class SchemaCommand extends StoreCommand {
 
     @Override
     void run(Output out) {
-        boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null;
+        boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
         if (files.isEmpty() ? dryRun || !includes.isEmpty() || !children.isEmpty() : prints) {
             throw usage("--schema takes a newer version, with --child, --include and --dry-run;"
-                    + " without it the schema is printed, by NAME, --all, --output and --descriptor-set");
+                    + " without it the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
+        }
+        if (folder == null ? withService : !names.isEmpty() || output != null) {
+            throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
         }
         List<ChildDeclaration> declared =
                 children.stream().map(ChildDeclaration::parse).toList();
@@ -118,29 +133,28 @@ final class SchemaCommand extends StoreCommand {
         if (descriptorSet != null) {
             write(descriptorSet, schema.files().toByteArray());
         }
-        if (output != null && !output.toString().endsWith(".proto")) {
+        if (folder != null) {
+            SchemaFolder.write(folder, texts(schema), withService).forEach(out::line);
+        } else if (output != null && !output.toString().endsWith(".proto")) {
             write(output, schema.files().toByteArray());
         } else if (output != null) {
-            write(output, text(schema).getBytes(StandardCharsets.UTF_8));
+            write(output, SchemaText.joined(texts(schema)).getBytes(StandardCharsets.UTF_8));
         } else if (descriptorSet == null) {
-            text(schema).lines().forEach(out::line);
+            SchemaText.joined(texts(schema)).lines().forEach(out::line);
         }
     }
 
-    private String text(Schema schema) {
+    private Map<String, String> texts(Schema schema) {
         FileDescriptorSet stored = schema.files();
-        List<String> wanted = all
-                ? stored.getFileList().stream()
-                        .map(FileDescriptorProto::getName)
-                        .toList()
-                : names.isEmpty() ? List.of(schema.root().getFile().getName()) : names;
+        List<String> wanted = names.isEmpty() ? List.of(schema.root().getFile().getName()) : names;
         // Imports of options alone are not stored.
         boolean lacksFeatures = stored.getFileList().stream().anyMatch(file -> file.getOptionDependencyCount() > 0);
         FileDescriptorSet features = lacksFeatures
-                ? schemaFiles().readStandard(ProtoText.FEATURE_FILES)
+                ? schemaFiles().readStandard(SchemaText.FEATURE_FILES)
                 : FileDescriptorSet.getDefaultInstance();
         try {
-            return ProtoText.of(wanted, stored, features);
+            SchemaText text = new SchemaText(stored, features);
+            return all || folder != null ? text.all() : text.of(wanted);
         } catch (InvalidSchemaException e) {
             throw new CommandFault(e.getMessage() + "; --descriptor-set FILE writes all files", e);
         }
@@ -163,6 +177,8 @@ final class SchemaCommand extends StoreCommand {
         Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         Schema newer = builder.childrenOf(stored).build();
+        Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
+        declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
         newer.checkReplaces(stored);
         List<String> changes = stored.changesTo(newer);
         changes.forEach(out::line);

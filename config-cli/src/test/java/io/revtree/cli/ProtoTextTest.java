@@ -7,7 +7,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
-import io.revtree.schema.ProtoText;
+import io.revtree.schema.SchemaText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,9 +69,11 @@ class ProtoTextTest {
               optional int32 level = 1;
               google.protobuf.Timestamp made = 2;
               oneof address { string mac = 3; string ip = 4; }
+              message Before {}
               map<int32, Kind> kinds = 5 [deprecated = true];
               repeated int32 plain = 6 [packed = false];
               Kind kind = 7;
+              message After {}
             }
             enum Kind { UNKNOWN = 0; ONE = 1; }
             """;
@@ -119,10 +121,8 @@ class ProtoTextTest {
     }
 
     private String text(FileDescriptorSet stored) {
-        FileDescriptorSet known = stored.toBuilder()
-                .mergeFrom(files.readStandard(ProtoText.FEATURE_FILES))
-                .build();
-        return ProtoText.of(stored.getFile(stored.getFileCount() - 1), known);
+        return SchemaText.joined(
+                new SchemaText(stored, files.readStandard(SchemaText.FEATURE_FILES)).of(List.of("a.proto")));
     }
 
     @ParameterizedTest

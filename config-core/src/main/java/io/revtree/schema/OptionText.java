@@ -19,14 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the options of one proto file as .proto text. A stored schema has custom options by number, without their
  * declarations. Revtree's annotations and the features of languages get their names back; any other option gets a
- * declaration in this file by which it keeps its bytes.
+ * declaration by which it keeps its bytes.
  */
 final class OptionText {
 
@@ -44,24 +43,12 @@ final class OptionText {
     private final String fileName;
     private final FileDescriptorSet all;
     private final Set<String> imports = new TreeSet<>();
-    private final Map<String, Declaration> declared = new TreeMap<>();
+    private final OptionDeclarations declarations;
 
-    /** Declaration of an option that has no name. */
-    private static final class Declaration {
-
-        private final String extendee;
-        private final String text;
-        private boolean isRepeated;
-
-        Declaration(String extendee, String text) {
-            this.extendee = extendee;
-            this.text = text;
-        }
-    }
-
-    OptionText(String fileName, FileDescriptorSet all) {
+    OptionText(String fileName, FileDescriptorSet all, OptionDeclarations declarations) {
         this.fileName = fileName;
         this.all = all;
+        this.declarations = declarations;
     }
 
     /** Returns the options that are set, each as {@code name = value}. */
@@ -84,18 +71,6 @@ final class OptionText {
     /** Returns the files to import for these options. */
     Set<String> imports() {
         return imports;
-    }
-
-    /** Returns the declarations of the options that had no name. */
-    List<String> declarations() {
-        List<String> lines = new ArrayList<>();
-        declared.forEach((name, option) -> {
-            lines.add("");
-            lines.add("extend .google.protobuf." + option.extendee + " {");
-            lines.add("  " + (option.isRepeated ? "repeated " : "optional ") + option.text + ";");
-            lines.add("}");
-        });
-        return lines;
     }
 
     private static Message withoutRegistry(Message options) {
@@ -180,13 +155,9 @@ final class OptionText {
         for (String typed : values) {
             String[] value = typed.split(" ", 2);
             // Options of one number can have one declaration only, and the same bytes under every type of their form.
-            String name = "%s_%s".formatted(extendee, number);
-            Declaration declaration = declared.computeIfAbsent(
-                    name, absent -> new Declaration(extendee, value[0] + " " + name + " = " + number));
-            declaration.isRepeated |= values.size() > 1;
+            String name = declarations.use(fileName, extendee, number, value[0], values.size() > 1);
             texts.add("(" + name + ") = " + value[1]);
         }
-        imports.add("google/protobuf/descriptor.proto");
     }
 
     /** Returns one of Revtree's annotations; null for another option, or a form that the annotation does not have. */

@@ -15,7 +15,6 @@ import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import io.revtree.InvalidSchemaException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,13 +28,7 @@ import java.util.Set;
  * comments, which descriptors do not have, and for an import of Revtree's annotations if the file has some without it.
  * Used once.
  */
-public final class ProtoText {
-
-    /** Files that declare the features of languages. A stored schema may use some without having their files. */
-    public static final List<String> FEATURE_FILES = List.of(
-            "google/protobuf/cpp_features.proto",
-            "google/protobuf/go_features.proto",
-            "google/protobuf/java_features.proto");
+final class ProtoText {
 
     /** One behind the largest number of a field. */
     private static final int FIELD_END = 1 << 29;
@@ -44,6 +37,7 @@ public final class ProtoText {
     private final boolean isProto3;
     private final boolean hasEdition;
     private final OptionText options;
+    private final OptionDeclarations declarations;
     private final StringBuilder body = new StringBuilder();
 
     /** First parts of names that mean something else than a package or type on the top level. */
@@ -52,11 +46,17 @@ public final class ProtoText {
     private final Set<String> outer = new HashSet<>();
     private int depth;
 
-    private ProtoText(FileDescriptorProto file, FileDescriptorSet all) {
+    /**
+     * Creates the writer of a file.
+     *
+     * @param all the files of the schema, and those that declare the features that they set
+     */
+    ProtoText(FileDescriptorProto file, FileDescriptorSet all, OptionDeclarations declarations) {
         this.file = file;
         this.isProto3 = file.getSyntax().equals("proto3");
         this.hasEdition = file.getSyntax().equals("editions");
-        this.options = new OptionText(file.getName(), all);
+        this.options = new OptionText(file.getName(), all, declarations);
+        this.declarations = declarations;
         file.getMessageTypeList().forEach(this::addInner);
         for (FileDescriptorProto each : all.getFileList()) {
             String[] parts = each.getPackage().split("\\.", -1);
@@ -65,46 +65,6 @@ public final class ProtoText {
             each.getEnumTypeList().forEach(type -> outer.add(type.getName()));
         }
         outer.addAll(inner);
-    }
-
-    /**
-     * Writes files of a schema, one after the other, with their names as comments if there are several.
-     *
-     * @param names the names of the files, as imports have them
-     * @param stored the files of the schema
-     * @param known further files, which declare features of languages
-     * @return the text
-     * @throws InvalidSchemaException if there is no such file, or one has options that only a descriptor set can express
-     */
-    public static String of(Collection<String> names, FileDescriptorSet stored, FileDescriptorSet known) {
-        List<String> there =
-                stored.getFileList().stream().map(FileDescriptorProto::getName).toList();
-        names.stream().filter(name -> !there.contains(name)).findFirst().ifPresent(name -> {
-            throw new InvalidSchemaException(
-                    name + " is not a file of the schema, which has " + String.join(", ", there));
-        });
-        FileDescriptorSet all = stored.toBuilder().mergeFrom(known).build();
-        StringBuilder text = new StringBuilder();
-        for (FileDescriptorProto file : stored.getFileList()) {
-            if (names.contains(file.getName())) {
-                text.append(text.isEmpty() ? "" : "\n")
-                        .append(names.size() > 1 ? "// " + file.getName() + "\n" : "")
-                        .append(of(file, all));
-            }
-        }
-        return text.toString();
-    }
-
-    /**
-     * Writes a file.
-     *
-     * @param file the file
-     * @param all the files of the schema, and those that declare the features that they set
-     * @return the text
-     * @throws InvalidSchemaException if the file has options that only a descriptor set can express
-     */
-    public static String of(FileDescriptorProto file, FileDescriptorSet all) {
-        return new ProtoText(file, all).text();
     }
 
     private void addInner(DescriptorProto message) {
@@ -121,13 +81,15 @@ public final class ProtoText {
         });
     }
 
-    private String text() {
+    /** Returns the text, or throws {@link InvalidSchemaException} for options that only a descriptor set can express. */
+    String text() {
         options.of(file.getOptions()).forEach(option -> line("option " + option + ";"));
         file.getEnumTypeList().forEach(this::enumeration);
         messages(file.getMessageTypeList(), groups(file.getExtensionList()));
         extensions(file.getExtensionList(), file.getMessageTypeList());
         file.getServiceList().forEach(this::service);
-        options.declarations().forEach(this::line);
+        List<String> declared = declarations.in(file);
+        declared.forEach(this::line);
 
         StringBuilder head = new StringBuilder();
         if (hasEdition) {
@@ -138,15 +100,20 @@ public final class ProtoText {
         if (!file.getPackage().isEmpty()) {
             head.append("\npackage ").append(file.getPackage()).append(";\n");
         }
-        String imports = imports();
+        String imports = imports(!declared.isEmpty());
         return head + (imports.isEmpty() ? "" : "\n" + imports) + (body.isEmpty() ? "" : "\n" + body);
+    }
+
+    /** Returns the files of Revtree's annotations that the {@link #text} needs. */
+    Set<String> annotationFiles() {
+        return options.imports();
     }
 
     private static String edition(Edition edition) {
         return edition.name().replace("EDITION_", "");
     }
 
-    private String imports() {
+    private String imports(boolean declaresOptions) {
         Map<String, String> imports = new LinkedHashMap<>();
         for (int i = 0; i < file.getDependencyCount(); i++) {
             String modifier = file.getPublicDependencyList().contains(i)
@@ -156,6 +123,9 @@ public final class ProtoText {
         }
         file.getOptionDependencyList().forEach(name -> imports.putIfAbsent(name, "option "));
         options.imports().forEach(name -> imports.putIfAbsent(name, ""));
+        if (declaresOptions) {
+            imports.putIfAbsent(CanonicalProtoFile.DESCRIPTOR_PROTO, "");
+        }
         StringBuilder text = new StringBuilder();
         imports.forEach((name, modifier) -> text.append("import ")
                 .append(modifier)
@@ -214,18 +184,27 @@ public final class ProtoText {
 
     private void content(DescriptorProto message) {
         options.of(message.getOptions()).forEach(option -> line("option " + option + ";"));
+        Set<String> groups = groups(message.getFieldList());
+        groups.addAll(groups(message.getExtensionList()));
+        List<DescriptorProto> nested = message.getNestedTypeList();
+        int written = 0;
         Set<Integer> oneofs = new HashSet<>();
         for (FieldDescriptorProto field : message.getFieldList()) {
             if (!field.hasOneofIndex() || field.getProto3Optional()) {
-                field(field, message.getNestedTypeList(), false);
+                // A map or a group declares a nested type, which must keep its place among the others.
+                DescriptorProto type = nestedType(field, nested);
+                int place = nested.indexOf(type);
+                if (place > written && (type.getOptions().getMapEntry() || groups.contains(type.getName()))) {
+                    messages(nested.subList(written, place), groups);
+                    written = place;
+                }
+                field(field, nested, false);
             } else if (oneofs.add(field.getOneofIndex())) {
                 oneof(message, field.getOneofIndex());
             }
         }
-        Set<String> groups = groups(message.getFieldList());
-        groups.addAll(groups(message.getExtensionList()));
         message.getEnumTypeList().forEach(this::enumeration);
-        messages(message.getNestedTypeList(), groups);
+        messages(nested.subList(written, nested.size()), groups);
         extensions(message.getExtensionList(), message.getNestedTypeList());
         message.getExtensionRangeList().forEach(this::extensionRange);
         List<String> reserved = new ArrayList<>();
@@ -253,10 +232,7 @@ public final class ProtoText {
         }
         brackets.addAll(options.of(field.getOptions()));
         String tail = " = " + field.getNumber() + bracketed(brackets);
-        DescriptorProto type = scope.stream()
-                .filter(nested -> field.getTypeName().endsWith("." + nested.getName()))
-                .findFirst()
-                .orElse(DescriptorProto.getDefaultInstance());
+        DescriptorProto type = nestedType(field, scope);
         if (type.getOptions().getMapEntry()) {
             line("map<%s, %s> %s%s;".formatted(type(type.getField(0)), type(type.getField(1)), field.getName(), tail));
         } else if (field.getType() == FieldDescriptorProto.Type.TYPE_GROUP) {
@@ -266,6 +242,14 @@ public final class ProtoText {
         } else {
             line(label(field, isInOneof) + type(field) + " " + field.getName() + tail + ";");
         }
+    }
+
+    /** Returns the type in a scope that has the simple name of a field's type; an empty one if there is none. */
+    private static DescriptorProto nestedType(FieldDescriptorProto field, List<DescriptorProto> scope) {
+        return scope.stream()
+                .filter(nested -> field.getTypeName().endsWith("." + nested.getName()))
+                .findFirst()
+                .orElse(DescriptorProto.getDefaultInstance());
     }
 
     private String label(FieldDescriptorProto field, boolean isInOneof) {

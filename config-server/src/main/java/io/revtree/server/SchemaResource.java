@@ -1,9 +1,8 @@
 package io.revtree.server;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
-import io.revtree.schema.ProtoText;
+import io.revtree.schema.SchemaText;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
@@ -71,12 +70,9 @@ final class SchemaResource {
         List<String> names = call.parameters().all("name");
         boolean isAll = call.parameters().flag("all");
         call.parameters().refuseOthers();
-        FileDescriptorSet files = schema.files();
-        List<String> wanted = isAll
-                ? files.getFileList().stream().map(FileDescriptorProto::getName).toList()
-                : names.isEmpty() ? List.of(schema.root().getFile().getName()) : names;
-        return Reply.text(
-                "text/plain; charset=utf-8", ProtoText.of(wanted, files, FileDescriptorSet.getDefaultInstance()));
+        SchemaText text = new SchemaText(schema.files(), FileDescriptorSet.getDefaultInstance());
+        List<String> wanted = names.isEmpty() ? List.of(schema.root().getFile().getName()) : names;
+        return Reply.text("text/plain; charset=utf-8", SchemaText.joined(isAll ? text.all() : text.of(wanted)));
     }
 
     private Reply set(Call call) {
