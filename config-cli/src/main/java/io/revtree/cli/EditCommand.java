@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -154,7 +155,7 @@ final class EditCommand extends CommitCommand {
             try (ConfigTransaction transaction = begin(tree, branch)) {
                 transaction.message(messageOr("edit " + place));
                 ConfigSnapshot head = branch.refresh();
-                List<Conflict> conflicts = transaction.rebase(head.toString(), choices.in(head));
+                List<Conflict> conflicts = rebase(transaction, head);
                 if (!conflicts.isEmpty()) {
                     if (!terminal().interactive() || conflicts.stream().anyMatch(this::isAbove)) {
                         throw new MergeConflictException(conflicts);
@@ -172,13 +173,20 @@ final class EditCommand extends CommitCommand {
         public ConfigPreview preview(OpenTree tree, ConfigBranch branch) {
             try (ConfigTransaction transaction = begin(tree, branch)) {
                 ConfigSnapshot head = branch.refresh();
-                List<Conflict> conflicts = transaction.rebase(head.toString(), choices.in(head));
+                List<Conflict> conflicts = rebase(transaction, head);
                 ConfigPreview merged = transaction.preview();
                 if (conflicts.isEmpty() && merged.changes().isEmpty()) {
                     edited.discard();
                 }
                 return new ConfigPreview(merged.changes(), conflicts);
             }
+        }
+
+        /** Merges what others committed. Choices are given before any conflict is known, so they need none. */
+        private List<Conflict> rebase(ConfigTransaction transaction, ConfigSnapshot head) {
+            Supplier<ConfigPreview> conflictsAlone =
+                    () -> new ConfigPreview(List.of(), transaction.preview().conflicts());
+            return transaction.rebase(head.toString(), choices.in(head, conflictsAlone));
         }
 
         /** Begins a transaction on the state that the user edited, and puts the text into it. */

@@ -241,6 +241,17 @@ class EditTest {
     }
 
     @Test
+    void aTakeThatMissesTheConflictsIsRefusedAndTheTextIsKept() throws IOException {
+        String kept = editedBefore(6);
+        revtree.run("set", OLT, "vlan=7").succeeds();
+        editor("true");
+        CommandLineRun.Result refused =
+                revtree.run("edit", "--resume", kept, "--take", "ours", "--take", "theirs:/devices/OLT-1");
+        assertThat(refused.err()).contains("decides nothing");
+        assertThat(left()).containsExactly(kept);
+    }
+
+    @Test
     void aNodeThatOthersRemovedIsAConflictToo() throws IOException {
         String kept = editedBefore(6);
         revtree.run("rm", OLT).commit();
