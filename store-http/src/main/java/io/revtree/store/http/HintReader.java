@@ -4,6 +4,7 @@ import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -11,17 +12,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the server's hints of changed refs in a thread of its own, and connects again when the connection breaks.
- * Thread-safe.
+ * Reads the server's hints of changed refs in a thread of its own, and connects again when the connection breaks or
+ * falls silent. Thread-safe.
  */
 final class HintReader implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HintReader.class);
 
+    /** Time in which the server would have said three times that the connection lives. */
+    static final Duration SILENCE_MAX = Duration.ofSeconds(3 * StoreService.ALIVE_SECONDS);
+
     private static final long PAUSE_MILLIS_MAX = 5_000;
 
     private final StoreClient client;
     private final RefHints hints;
+    private final Duration silenceMax;
     private final CountDownLatch connected = new CountDownLatch(1);
 
     // Guarded by this.
@@ -29,9 +34,10 @@ final class HintReader implements AutoCloseable {
     private @Nullable DataInputStream stream;
     private boolean isClosed;
 
-    HintReader(StoreClient client, RefHints hints) {
+    HintReader(StoreClient client, RefHints hints, Duration silenceMax) {
         this.client = client;
         this.hints = hints;
+        this.silenceMax = silenceMax;
     }
 
     /** Starts to read, unless that has happened; returns when the server sends hints, or cannot be reached. */
@@ -53,7 +59,8 @@ final class HintReader implements AutoCloseable {
     private void read() {
         long pauseMillis = 10;
         while (isOpen()) {
-            try (DataInputStream in = client.send(StoreOperation.WATCH, out -> StoreFrames.write(out, ""), null)) {
+            try (DataInputStream in = client.send(
+                    StoreOperation.WATCH, out -> StoreFrames.write(out, ""), client.requestTimeout(), silenceMax)) {
                 if (!keep(in)) {
                     return;
                 }

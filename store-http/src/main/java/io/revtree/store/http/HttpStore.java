@@ -42,7 +42,7 @@ final class HttpStore implements KvStore {
 
     HttpStore(StoreClient client) {
         this.client = client;
-        this.hintReader = new HintReader(client, hints);
+        this.hintReader = new HintReader(client, hints, HintReader.SILENCE_MAX);
         this.limits = once(StoreOperation.LIMITS, out -> {}, HttpStore::readLimits);
     }
 
@@ -81,7 +81,7 @@ final class HttpStore implements KvStore {
     }
 
     private <T extends @Nullable Object> T send(StoreOperation operation, StoreClient.Body body, Result<T> result) {
-        try (DataInputStream in = client.send(operation, body, client.requestTimeout())) {
+        try (DataInputStream in = client.send(operation, body, client.requestTimeout(), client.requestTimeout())) {
             T read = result.read(in);
             // To close a response before its end closes its connection, which another request may have taken by then.
             in.transferTo(OutputStream.nullOutputStream());
@@ -145,7 +145,7 @@ final class HttpStore implements KvStore {
         checkOpen();
         DataInputStream in = ReadRetries.read(client.requestTimeout(), remaining -> {
             try {
-                return client.send(StoreOperation.SCAN, out -> {}, remaining);
+                return client.send(StoreOperation.SCAN, out -> {}, remaining, client.requestTimeout());
             } catch (UnknownOutcomeException e) {
                 throw new StoreUnavailableException(String.valueOf(e.getMessage()), e);
             }

@@ -8,6 +8,7 @@ import io.revtree.store.StoreOption;
 import io.revtree.store.StoreUrl;
 import io.revtree.store.TlsSettings;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.Set;
 
 /**
  * Provider of the stores of Revtree servers: {@code https://HOST?token=${env:REVTREE_TOKEN}}, and {@code http://} for a
- * server on the same machine. The token needs the role admin.
+ * server on the same machine. The token needs the role admin. A path after the host is that under which a proxy
+ * offers the server.
  */
 public final class HttpStoreProvider implements KvStoreProvider {
 
@@ -40,7 +42,10 @@ public final class HttpStoreProvider implements KvStoreProvider {
         return List.of(
                 new StoreOption("token", "the token, as ${env:NAME} or ${file:PATH}; its role must be admin", null),
                 new StoreOption("connectTimeout", "how long connecting may take", "5s"),
-                new StoreOption("requestTimeout", "how long the server may take to begin its answer", "30s"),
+                new StoreOption(
+                        "requestTimeout",
+                        "how long the server may take to begin its answer, and may pause within it",
+                        "30s"),
                 new StoreOption("ca", "a PEM file with the authorities to trust instead of Java's own (https:)", null),
                 new StoreOption("cert", "a PEM file with the client's certificate (https:)", null),
                 new StoreOption("key", "a PEM file with the client's private key (https:)", null));
@@ -50,9 +55,7 @@ public final class HttpStoreProvider implements KvStoreProvider {
     public KvStore open(StoreUrl url) {
         boolean isSecure = url.scheme().equals(SECURE);
         List<HostPort> hosts = url.hosts(isSecure ? SECURE_PORT : PORT);
-        if (hosts.size() != 1
-                || url.user() != null
-                || !url.path().replace("/", "").isEmpty()) {
+        if (hosts.size() != 1 || url.user() != null) {
             throw new InvalidStoreUrlException(
                     url + " is not a server of Revtree; write " + url.scheme() + "://HOST?token=${env:REVTREE_TOKEN}");
         }
@@ -69,12 +72,21 @@ public final class HttpStoreProvider implements KvStoreProvider {
                         url + " would send the token over the network for all to read; write https://");
             }
         }
-        String name = host.host().contains(":") ? "[" + host.host() + "]" : host.host();
         return new HttpStore(new StoreClient(
                 client.build(),
-                URI.create(url.scheme() + "://" + name + ":" + host.port() + "/v1/store/"),
+                base(url, host),
                 url.token(),
                 url.duration("requestTimeout", Duration.ofSeconds(30), LEAST, MOST),
                 url.toString()));
+    }
+
+    /** Returns the URL below which the operations are. */
+    private static URI base(StoreUrl url, HostPort host) {
+        String path = url.path().replaceAll("/+$", "") + "/v1/store/";
+        try {
+            return URI.create(new URI(url.scheme(), null, host.host(), host.port(), path, null, null).toASCIIString());
+        } catch (URISyntaxException e) {
+            throw new InvalidStoreUrlException(url + " does not name a server: " + e.getReason());
+        }
     }
 }

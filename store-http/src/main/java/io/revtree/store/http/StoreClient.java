@@ -8,6 +8,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,8 +16,6 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record StoreClient(HttpClient http, URI base, @Nullable String token, Duration requestTimeout, String shown) {
 
-    private static final int SHOWN_MAX = 300;
+    /** The limit that nginx has by default. A proxy can close the connection before its refusal is read. */
+    private static final int LARGE_BYTES = 1 << 20;
 
     /** Writes the body of a request. */
     @FunctionalInterface
@@ -38,37 +38,32 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
     /**
      * Sends a request.
      *
-     * @param timeout for the answer to begin; null for none
+     * @param timeout for sending it, and for the answer to begin
+     * @param silenceMax how long the answer may pause
      * @return the response after its first byte; the caller closes it
      * @throws StoreUnavailableException if no server took the request, or its store is not available
      * @throws UnknownOutcomeException if it may have been carried out, also for a read
      */
-    DataInputStream send(StoreOperation operation, Body body, @Nullable Duration timeout) {
+    DataInputStream send(StoreOperation operation, Body body, Duration timeout, Duration silenceMax) {
+        byte[] bytes = bytes(body);
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(operation.segment()))
                 .header("Content-Type", "application/octet-stream")
-                .POST(BodyPublishers.ofByteArray(bytes(body)));
+                .timeout(timeout)
+                .POST(BodyPublishers.ofByteArray(bytes));
         if (token != null) {
             request.header("Authorization", "Bearer " + token);
         }
-        if (timeout != null) {
-            request.timeout(timeout);
-        }
         try {
-            HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
-            DataInputStream in = new DataInputStream(response.body());
-            if (response.statusCode() != 200) {
-                throw refused(response.statusCode(), in);
-            }
-            int code = in.readUnsignedByte();
-            if (code != StoreFrames.OK) {
-                throw fault(code, StoreFrames.readText(in));
-            }
-            return in;
+            return begin(http.send(request.build(), head -> new TimedBody(silenceMax)));
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw new StoreUnavailableException(
                     shown + " cannot be reached; start revtree serve there, or correct the host and port", e);
         } catch (IOException e) {
-            throw new UnknownOutcomeException(shown + " gave no answer: " + e, e);
+            String hint = bytes.length > LARGE_BYTES
+                    ? "; if this repeats, check that proxies and requestTimeout allow for a request of " + bytes.length
+                            + " bytes"
+                    : "";
+            throw new UnknownOutcomeException(shown + " gave no answer: " + e + hint, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnknownOutcomeException(shown + ": interrupted while waiting for the answer", e);
@@ -85,20 +80,24 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
         return bytes.toByteArray();
     }
 
-    private StoreException refused(int status, InputStream in) throws IOException {
-        String detail = new String(in.readNBytes(SHOWN_MAX), StandardCharsets.UTF_8).strip();
-        if (status == 503) {
-            return new StoreUnavailableException(shown + " answers 503; try again later: " + detail);
+    /** Reads the first byte of a response, and closes the response unless that says that the request has succeeded. */
+    private DataInputStream begin(HttpResponse<InputStream> response) throws IOException {
+        DataInputStream in = new DataInputStream(response.body());
+        try {
+            if (Refusal.is(response)) {
+                throw Refusal.of(response, shown);
+            }
+            int code = in.readUnsignedByte();
+            if (code != StoreFrames.OK) {
+                RuntimeException fault = fault(code, StoreFrames.readText(in));
+                in.transferTo(OutputStream.nullOutputStream()); // so that the connection stays
+                throw fault;
+            }
+            return in;
+        } catch (IOException | RuntimeException e) {
+            in.close();
+            throw e;
         }
-        if (status >= 500) { // also from a proxy, whose server may have done its work before it fell silent
-            return new UnknownOutcomeException(shown + " answers " + status + ": " + detail);
-        }
-        if (status == 401 || status == 403) {
-            return new StoreException(shown + " refuses the token; make one there with revtree token NAME --role admin,"
-                    + " and write ?token=${env:REVTREE_TOKEN}: " + detail);
-        }
-        return new StoreException(shown + " answers " + status
-                + "; check that the URL names a Revtree server of this version: " + detail);
     }
 
     private static RuntimeException fault(int code, String message) {
