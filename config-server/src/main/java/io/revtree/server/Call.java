@@ -1,8 +1,6 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -18,22 +16,25 @@ final class Call {
     private final Caller caller;
     private final Parameters parameters;
     private final BodyLimit bodyLimit;
+    private final MemoryBudget.Share memory;
     private @Nullable RequestBody body;
 
-    Call(Request request, Caller caller, BodyLimit bodyLimit) {
-        this(request, caller, Parameters.parse(request.getHttpURI().getQuery()), bodyLimit);
+    Call(Request request, Caller caller, BodyLimit bodyLimit, MemoryBudget.Share memory) {
+        this(request, caller, Parameters.parse(request.getHttpURI().getQuery()), bodyLimit, memory);
     }
 
-    private Call(Request request, Caller caller, Parameters parameters, BodyLimit bodyLimit) {
+    private Call(
+            Request request, Caller caller, Parameters parameters, BodyLimit bodyLimit, MemoryBudget.Share memory) {
         this.request = request;
         this.caller = caller;
         this.parameters = parameters;
         this.bodyLimit = bodyLimit;
+        this.memory = memory;
     }
 
     /** Returns this call with parameters that come from somewhere else than its URL. */
     Call with(Parameters others) {
-        return new Call(request, caller, others, bodyLimit);
+        return new Call(request, caller, others, bodyLimit, memory);
     }
 
     Request request() {
@@ -82,6 +83,9 @@ final class Call {
                     caller.name() + " has the role " + caller.role().name().toLowerCase(Locale.ROOT)
                             + ", and this needs " + needed + "; use a token with that role");
         }
+        if (role != Role.READ) {
+            request.setAttribute(ReplyStream.OF_WRITE, true);
+        }
     }
 
     /**
@@ -90,7 +94,7 @@ final class Call {
      * @param answer called once, in this or another thread
      */
     void receive(Runnable answer) {
-        body = new RequestBody(request, bodyLimit, answer);
+        body = new RequestBody(request, bodyLimit, memory, answer);
         body.run();
     }
 
@@ -110,7 +114,7 @@ final class Call {
                     (given == null ? "the request has no Content-Type" : "the body is " + given) + "; send "
                             + "Content-Type: " + type);
         }
-        byte[] bytes = body == null ? new byte[0] : body.bytes();
+        byte[] bytes = received();
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -121,9 +125,27 @@ final class Call {
         }
     }
 
-    /** Returns the body that was received; if none was, a stream that waits for the client. */
-    InputStream content() {
-        return body == null ? Request.asInputStream(request) : new ByteArrayInputStream(body.bytes());
+    /**
+     * Returns the body that {@link #receive} has received.
+     *
+     * @throws HttpFault if that has failed
+     */
+    byte[] received() {
+        return body == null ? new byte[0] : body.bytes();
+    }
+
+    /**
+     * Waits for memory to work in, instead of that which was reserved before.
+     *
+     * @throws HttpFault if there can never be that much, or there is not in time
+     */
+    void reserve(long bytes) {
+        memory.reserve(bytes);
+    }
+
+    /** Gives the reserved memory back. */
+    void endWork() {
+        memory.endWork();
     }
 
     int bodyBytesMax() {

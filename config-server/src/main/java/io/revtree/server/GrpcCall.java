@@ -1,43 +1,36 @@
 package io.revtree.server;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import io.revtree.FaultKind;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.zip.GZIPInputStream;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A gRPC call: its messages in both directions, as the protocol frames them in an HTTP request and its response. Each
- * message has a byte before it that tells whether it is compressed, and four with its length. Used by one thread.
+ * A gRPC call: its messages in both directions, as the protocol frames them in an HTTP request and its response. Used
+ * by one thread.
  */
 final class GrpcCall implements AutoCloseable {
-
-    private static final int HEADER_BYTES = 5;
 
     private final Call call;
     private final Response response;
     private final Callback callback;
-    private final DataInputStream in;
+    private final GrpcFrame.Cost cost;
     private final ReplyStream out;
 
-    GrpcCall(Call call, Response response, Callback callback, Semaphore longReplies) {
+    GrpcCall(Call call, Response response, Callback callback, Semaphore longReplies, GrpcFrame.Cost cost) {
         this.call = call;
         this.response = response;
         this.callback = callback;
-        this.in = new DataInputStream(call.content());
+        this.cost = cost;
         this.out = new ReplyStream(call.request(), response, longReplies);
     }
 
@@ -102,8 +95,11 @@ final class GrpcCall implements AutoCloseable {
         call.require(role);
         GrpcReply.begin(response);
         OutputStream direct = Response.asBufferedOutputStream(call.request(), response);
-        for (Q request = next(parser); request != null; request = next(parser)) {
-            direct.write(frame(method.apply(request)));
+        DataInputStream in = new DataInputStream(Request.asInputStream(call.request()));
+        for (GrpcFrame next = GrpcFrame.next(call, in); next != null; next = GrpcFrame.next(call, in)) {
+            byte[] answer = frame(method.apply(next.parse(parser, cost)));
+            call.endWork(); // before it waits for the client
+            direct.write(answer);
             direct.flush();
         }
         GrpcReply.end(response, GrpcStatus.OK);
@@ -111,59 +107,8 @@ final class GrpcCall implements AutoCloseable {
         callback.succeeded();
     }
 
-    private <Q extends Message> Q request(Parser<Q> parser) throws IOException {
-        Q request = next(parser);
-        if (request == null || next(parser) != null) {
-            throw HttpFault.badRequest("the method takes one message");
-        }
-        return request;
-    }
-
-    /**
-     * Waits for the next message of the client.
-     *
-     * @return the message; null if there are no more
-     */
-    <Q extends Message> @Nullable Q next(Parser<Q> parser) throws IOException {
-        int isCompressed = in.read();
-        if (isCompressed < 0) {
-            return null;
-        }
-        try {
-            int length = in.readInt();
-            if (length < 0 || length > call.bodyBytesMax()) {
-                throw tooLarge();
-            }
-            byte[] bytes = new byte[length];
-            in.readFully(bytes); // readNBytes would wait for the next message
-            return parser.parseFrom(isCompressed == 0 ? bytes : decompressed(bytes));
-        } catch (InvalidProtocolBufferException e) {
-            throw new HttpFault(400, FaultKind.INVALID, "the message is not one of this method: " + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new HttpFault(400, FaultKind.INVALID, "the message cannot be read: " + e, e);
-        }
-    }
-
-    private byte[] decompressed(byte[] bytes) throws IOException {
-        String encoding = call.header("grpc-encoding");
-        if (!"gzip".equals(encoding)) {
-            throw new HttpFault(
-                    501, FaultKind.INVALID, "messages are compressed with gzip or not at all, not with " + encoding);
-        }
-        try (InputStream content = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-            byte[] whole = content.readNBytes(call.bodyBytesMax() + 1);
-            if (whole.length > call.bodyBytesMax()) {
-                throw tooLarge();
-            }
-            return whole;
-        }
-    }
-
-    private HttpFault tooLarge() {
-        return new HttpFault(
-                413,
-                FaultKind.TOO_LARGE,
-                "the message is larger than " + call.bodyBytesMax() + " bytes; send the edits in several calls");
+    private <Q extends Message> Q request(Parser<Q> parser) {
+        return GrpcFrame.received(call).parse(parser, cost);
     }
 
     /** Ends the call, which has succeeded. */
@@ -193,10 +138,11 @@ final class GrpcCall implements AutoCloseable {
 
     /** Returns a message with its header. */
     static byte[] frame(Message message) {
-        byte[] frame = new byte[HEADER_BYTES + message.getSerializedSize()];
+        byte[] frame = new byte[GrpcFrame.HEADER_BYTES + message.getSerializedSize()];
         ByteBuffer.wrap(frame).put((byte) 0).putInt(message.getSerializedSize());
         try {
-            CodedOutputStream content = CodedOutputStream.newInstance(frame, HEADER_BYTES, frame.length - HEADER_BYTES);
+            CodedOutputStream content =
+                    CodedOutputStream.newInstance(frame, GrpcFrame.HEADER_BYTES, frame.length - GrpcFrame.HEADER_BYTES);
             message.writeTo(content);
             content.checkNoSpaceLeft();
         } catch (IOException e) {

@@ -40,6 +40,10 @@ final class HttpApi extends Handler.Abstract {
     private static final int WRITES_MAX = 50;
     private static final int STORE_CALLS_MAX = 70;
     private static final long WAIT_MILLIS_MAX = 10_000;
+
+    /** Health checks need no login, so they have a budget of their own and cannot use up that of the others. */
+    private static final long PROBE_HEAP_BYTES = 16 << 20;
+
     private static final String TRANSACTIONS = "/v1/transactions";
 
     /** Routes that are answered before a login, or with a stream. */
@@ -59,6 +63,9 @@ final class HttpApi extends Handler.Abstract {
     private final LoginResource login;
     private final List<Login> logins;
     private final BodyLimit bodyLimit;
+    private final MemoryBudget budget;
+    private final MemoryBudget probeBudget = new MemoryBudget(PROBE_HEAP_BYTES, WAIT_MILLIS_MAX, this::getServer);
+    private final BodyCosts costs;
     private final Routes routes;
     private final Readiness readiness;
     private final WatchResource watches;
@@ -77,6 +84,7 @@ final class HttpApi extends Handler.Abstract {
             Sessions sessions,
             List<Login> logins,
             BodyLimit bodyLimit,
+            MemoryBudget budget,
             WatchResource watches,
             StoreResource store,
             @Nullable ServerMetrics metrics) {
@@ -84,14 +92,16 @@ final class HttpApi extends Handler.Abstract {
         this.site = site;
         this.login = new LoginResource(sessions);
         this.logins = List.copyOf(logins);
-        this.bodyLimit = bodyLimit;
+        this.bodyLimit = bodyLimit.atMost(budget.bodyBytesMax());
+        this.budget = budget;
+        this.costs = new BodyCosts(tree.root());
         this.readiness = new Readiness(tree.root());
         this.watches = watches;
         this.store = store;
         this.metrics = metrics;
         Committer committer = new Committer(tree);
         this.routes = routes(tree, committer, metrics);
-        this.grpc = new GrpcApi(new GrpcTree(tree, committer, watches), new GrpcReflection(tree), longReplies);
+        this.grpc = new GrpcApi(costs, new GrpcTree(tree, committer, watches), new GrpcReflection(tree), longReplies);
     }
 
     private RequestLimit limit(int runningMax) {
@@ -134,6 +144,17 @@ final class HttpApi extends Handler.Abstract {
         long began = System.nanoTime();
         Request.addCompletionListener(request, fault -> record(request, response, began));
         request.addIdleTimeoutListener(timeout -> false); // clients can be too slow, but the work may take long
+        String path = String.valueOf(request.getHttpURI().getPath());
+        MemoryBudget.Share memory = (GrpcApi.isHealth(path) ? probeBudget : budget).open(request);
+        if (memory == null) { // a response would be one more thing that a client can leave unread
+            callback.failed(new Request.Handler.AbortException("too many requests are open"));
+            return true;
+        }
+        if (!memory.tryHold(Math.max(0, HeadCost.of(request) - MemoryBudget.FREE_BYTES))) {
+            String busy = "the server has no memory left for long URLs and headers; try again";
+            sendFault(new HttpFault(503, FaultKind.TRY_AGAIN, busy), request, response, callback);
+            return true;
+        }
         try {
             site.check(request);
             site.share(request, response);
@@ -141,7 +162,6 @@ final class HttpApi extends Handler.Abstract {
                 send(SiteGuard.preflight(), request, response, callback);
                 return true;
             }
-            String path = String.valueOf(request.getHttpURI().getPath());
             if (path.equals("/livez")) {
                 send(Reply.text("text/plain", "ok\n"), request, response, callback);
                 return true;
@@ -151,7 +171,7 @@ final class HttpApi extends Handler.Abstract {
                 return true;
             }
             if (GrpcApi.isHealth(path)) {
-                Call probe = GrpcApi.probe(request);
+                Call probe = GrpcApi.probe(request, memory);
                 probe.receive(() -> answer(probe, path, response, callback));
                 return true;
             }
@@ -167,12 +187,12 @@ final class HttpApi extends Handler.Abstract {
             }
             Caller caller = caller(request);
             request.setAttribute(CALLER, caller.name());
-            Call call = new Call(request, caller, bodyLimit);
+            boolean isGrpc = GrpcReply.isFor(request);
+            Call call = new Call(request, caller, isGrpc ? GrpcApi.limit(path, caller, bodyLimit) : bodyLimit, memory);
             if (path.equals(LoginResource.TOKEN_PATH)) {
                 send(login.reply(call, response), request, response, callback);
                 return true;
             }
-            boolean isGrpc = GrpcReply.isFor(request);
             call.require(isGrpc || READS.contains(call.method()) ? Role.READ : Role.WRITE);
             Runnable work = () -> answer(call, path, response, callback);
             Consumer<HttpFault> refuse = fault -> fail(fault, request, response, callback);
@@ -205,6 +225,8 @@ final class HttpApi extends Handler.Abstract {
             }
         } catch (Throwable e) { // whatever it is, the client gets an answer, and the next request its turn
             fail(e, call.request(), response, callback);
+        } finally {
+            call.endWork();
         }
     }
 
@@ -250,6 +272,7 @@ final class HttpApi extends Handler.Abstract {
         if (resource == null) {
             throw new HttpFault(404, FaultKind.NOT_FOUND, "there is nothing at " + path + "; see docs/server.md");
         }
+        call.reserve(costs.ofJson(call));
         return resource.apply(call);
     }
 
@@ -319,8 +342,11 @@ final class HttpApi extends Handler.Abstract {
         return true;
     }
 
-    private void fail(Throwable fault, Request request, Response response, Callback completion) {
-        Callback callback = UnreadBody.discardBefore(completion, request, discarding);
+    private void fail(Throwable fault, Request request, Response response, Callback callback) {
+        sendFault(fault, request, response, UnreadBody.discardBefore(callback, request, discarding));
+    }
+
+    private void sendFault(Throwable fault, Request request, Response response, Callback callback) {
         boolean isGone = response.isCommitted() && fault instanceof IOException;
         if (GrpcReply.isFor(request) && !isGone) {
             GrpcReply.fail(fault, request, response, callback);

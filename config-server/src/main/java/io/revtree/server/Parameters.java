@@ -74,6 +74,11 @@ final class Parameters {
         return values.getOrDefault(name, List.of());
     }
 
+    /** Returns the first value of a parameter, or an empty text, without making it one that the resource knows. */
+    String peek(String name) {
+        return values.getOrDefault(name, List.of("")).get(0);
+    }
+
     /** Returns the value of a parameter; null if it is not given. */
     @Nullable
     String text(String name) {

@@ -13,10 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Output stream for the body of a response. A short one is kept until it is whole, and then sent without a thread that
- * waits for the client. A long one is sent while it is written; the number of these is limited, as each needs a thread
+ * waits for the client. A long one, or one for which there is no memory, is sent while it is written; the
+ * number of these is limited, as each needs a thread
  * for as long as its client reads. Used by one thread.
  */
 final class ReplyStream extends OutputStream {
+
+    /** Attribute of a request that writes. Its response is never refused, which would say that nothing was changed. */
+    static final String OF_WRITE = ReplyStream.class.getName();
 
     private static final int SHORT_BYTES_MAX = 1 << 18;
     private static final int LONG_REPLIES_MAX = 50;
@@ -26,6 +30,7 @@ final class ReplyStream extends OutputStream {
     private final Semaphore longReplies;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
     private @Nullable OutputStream out;
+    private boolean hasPermit;
 
     /**
      * Creates a stream.
@@ -55,12 +60,13 @@ final class ReplyStream extends OutputStream {
      */
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        if (out == null && kept.size() + length <= SHORT_BYTES_MAX) {
+        if (out == null && mayKeep(length)) {
             kept.write(bytes, offset, length);
             return;
         }
         if (out == null) {
-            if (!longReplies.tryAcquire()) {
+            hasPermit = longReplies.tryAcquire();
+            if (!hasPermit && request.getAttribute(OF_WRITE) == null) {
                 throw new HttpFault(
                         503, FaultKind.TRY_AGAIN, "too many clients read long responses; try again, or read less");
             }
@@ -70,6 +76,11 @@ final class ReplyStream extends OutputStream {
         for (int done = 0; done < length; done += SlicedWrite.SLICE_BYTES) { // for the reason given there
             out.write(bytes, offset + done, Math.min(SlicedWrite.SLICE_BYTES, length - done));
         }
+    }
+
+    private boolean mayKeep(int length) {
+        long size = (long) kept.size() + length;
+        return size <= MemoryBudget.FREE_BYTES || (size <= SHORT_BYTES_MAX && MemoryBudget.tryHold(request, length));
     }
 
     /** Does nothing, as the stream itself knows best when to send. */
@@ -89,7 +100,7 @@ final class ReplyStream extends OutputStream {
     /** Gives the permit for a long response back, also of one that has failed. */
     @Override
     public void close() {
-        if (out != null) {
+        if (hasPermit) {
             longReplies.release();
         }
     }

@@ -1,7 +1,8 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.io.Content;
@@ -9,20 +10,37 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of a request, received without a thread that waits for the client. Its size is limited, and so is its time.
+ * Body of a request, received without a thread that waits for the client. Its size is limited, and so is its time. A long
+ * one is read on only when the {@link MemoryBudget} has room for all of it.
  */
 final class RequestBody implements Runnable {
 
     /** Number of bytes by which a body may lag behind the lowest data rate, since a client can be slow for a moment. */
     private static final int LATE_BYTES_MAX = 3_000;
 
+    /** Length up to which a body needs no room of its own. */
+    private static final int SHORT_BYTES_MAX = 64 << 10;
+
+    /** Memory for the objects of a request that waits for its client. */
+    private static final int WAITING_BYTES = 4 << 10;
+
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Request request;
     private final BodyLimit limit;
+    private final MemoryBudget.Share memory;
     private final Runnable received;
-    private final long began = System.nanoTime();
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private long began = System.nanoTime();
+    private byte[] bytes = new byte[0];
+    private int size;
+
+    /** What was read, and waits for room. */
+    private Content.@Nullable Chunk unkept;
+
+    /** The length that the body has room for; negative as long as it has none. */
+    private int room = -1;
+
+    private boolean holdsWaitingBytes;
     private @Nullable HttpFault fault;
 
     /**
@@ -30,9 +48,10 @@ final class RequestBody implements Runnable {
      *
      * @param received called once, when the body is there or has failed
      */
-    RequestBody(Request request, BodyLimit limit, Runnable received) {
+    RequestBody(Request request, BodyLimit limit, MemoryBudget.Share memory, Runnable received) {
         this.request = request;
         this.limit = limit;
+        this.memory = memory;
         this.received = received;
     }
 
@@ -40,59 +59,126 @@ final class RequestBody implements Runnable {
     @Override
     public void run() {
         if (request.getLength() > limit.bytesMax()) {
-            fault = tooLarge();
+            fault = tooLarge(request, limit.bytesMax());
         }
         boolean isWhole = false;
         while (fault == null && !isWhole) {
-            Content.Chunk chunk = request.read();
+            Content.Chunk chunk = unkept == null ? request.read() : unkept;
+            unkept = null;
             if (chunk == null) {
-                request.demand(this);
+                awaitClient();
+                return;
+            }
+            fault = faultOf(chunk);
+            if (fault == null && !tryKeep(chunk)) {
+                unkept = chunk;
+                awaitRoom();
                 return;
             }
             isWhole = chunk.isLast();
-            add(chunk);
             chunk.release();
         }
+        end();
+    }
+
+    private void awaitClient() {
+        holdsWaitingBytes = holdsWaitingBytes || (room < 0 && memory.tryHold(WAITING_BYTES));
+        if (holdsWaitingBytes || room >= 0) {
+            request.demand(this);
+        } else {
+            awaitRoom();
+        }
+    }
+
+    private void awaitRoom() {
+        long asked = System.nanoTime();
+        int length = expectedLength();
+        Runnable granted = () -> {
+            room = length;
+            began += System.nanoTime() - asked; // the client is not to blame for this time
+            run();
+        };
+        memory.awaitRoom(length + (long) WAITING_BYTES, granted, refusal -> {
+            fault = refusal;
+            if (unkept != null) {
+                unkept.release();
+            }
+            end();
+        });
+    }
+
+    /** Returns the length that the client has announced, or else the greatest one. */
+    private int expectedLength() {
+        long length = request.getLength();
+        if (length < 0 && GrpcReply.isFor(request)) {
+            length = GrpcFrame.length(
+                    size > 0 || unkept == null ? ByteBuffer.wrap(bytes, 0, size) : unkept.getByteBuffer());
+        }
+        return (int) (length < 0 ? limit.bytesMax() : Math.min(length, limit.bytesMax()));
+    }
+
+    private @Nullable HttpFault faultOf(Content.Chunk chunk) {
+        if (Content.Chunk.isFailure(chunk)) {
+            Throwable failure = chunk.getFailure();
+            return failure instanceof TimeoutException
+                    ? tooSlow()
+                    : new HttpFault(400, FaultKind.INVALID, "the body ended early: " + failure.getMessage(), failure);
+        }
+        long length = (long) size + chunk.remaining();
+        if (length > limit.bytesMax()) {
+            return tooLarge(request, limit.bytesMax());
+        }
+        if (room >= 0 && length > room) {
+            return HttpFault.badRequest("the method takes one message");
+        }
+        double dueBytes = limit.bytesPerSecondMin() * ((System.nanoTime() - began) / NANOS_PER_SECOND);
+        return !chunk.isLast() && length + LATE_BYTES_MAX < dueBytes ? tooSlow() : null;
+    }
+
+    /** Appends a chunk; returns false if that needs room which the body does not have yet. */
+    private boolean tryKeep(Content.Chunk chunk) {
+        int length = size + chunk.remaining();
+        if (length > bytes.length) {
+            int capacity = room >= 0 ? room : Math.max(length, Math.min(2 * bytes.length, SHORT_BYTES_MAX));
+            if (room < 0 && (capacity > SHORT_BYTES_MAX || !memory.tryHold(capacity - bytes.length))) {
+                return false;
+            }
+            bytes = Arrays.copyOf(bytes, capacity);
+        }
+        size += chunk.get(bytes, size, chunk.remaining());
+        return true;
+    }
+
+    private void end() {
+        size = fault == null ? size : 0;
+        bytes = size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
+        memory.unhold(holdsWaitingBytes ? WAITING_BYTES : 0);
+        memory.shrinkRoom(size);
         received.run();
     }
 
-    private void add(Content.Chunk chunk) {
-        if (Content.Chunk.isFailure(chunk)) {
-            Throwable failure = chunk.getFailure();
-            fault = failure instanceof TimeoutException
-                    ? tooSlow()
-                    : new HttpFault(400, FaultKind.INVALID, "the body ended early: " + failure.getMessage(), failure);
-            return;
-        }
-        byte[] next = new byte[chunk.remaining()];
-        chunk.get(next, 0, next.length);
-        bytes.writeBytes(next);
-        if (bytes.size() > limit.bytesMax()) {
-            fault = tooLarge();
-        } else if (!chunk.isLast()
-                && bytes.size() + LATE_BYTES_MAX
-                        < limit.bytesPerSecondMin() * ((System.nanoTime() - began) / NANOS_PER_SECOND)) {
-            fault = tooSlow();
-        }
-    }
-
     /**
-     * Returns the content.
+     * Returns the content, which the caller must not change.
      *
-     * @throws HttpFault if the body is too large, too slow or not whole
+     * @throws HttpFault if the body is too large, too slow or not whole, or there was no room for it in time
      */
     byte[] bytes() {
         if (fault != null) {
             throw fault;
         }
-        return bytes.toByteArray();
+        return bytes;
     }
 
-    private HttpFault tooLarge() {
-        return new HttpFault(
-                413,
-                FaultKind.TOO_LARGE,
-                "the body is larger than " + limit.bytesMax() + " bytes; send the edits in several requests");
+    /** Returns the fault for a body, or a message in it, that exceeds a size. */
+    static HttpFault tooLarge(Request request, int bytesMax) {
+        String problem = " is larger than " + bytesMax + " bytes; ";
+        if (!GrpcReply.isFor(request)) {
+            return new HttpFault(413, FaultKind.TOO_LARGE, "the body" + problem + "send the edits in several requests");
+        }
+        String remedy = GrpcApi.COMMIT.equals(request.getHttpURI().getPath())
+                ? "send the edits in several calls"
+                : "only Commit takes large messages";
+        return new HttpFault(413, FaultKind.TOO_LARGE, "the message" + problem + remedy);
     }
 
     private static HttpFault tooSlow() {

@@ -157,6 +157,8 @@ public final class RevtreeServer implements AutoCloseable {
         private boolean hasLogin = true;
         private int port;
         private int bodyBytesMax = 16 << 20;
+        private long heapBytes = Runtime.getRuntime().maxMemory();
+        private long memoryWaitMillis = MemoryBudget.WAIT_MILLIS_MAX;
         private long firstRequestMillis = IDLE_MILLIS;
         private long bodyBytesPerSecond = BodyLimit.BYTES_PER_SECOND;
         private long stopMillis = TimeUnit.SECONDS.toMillis(30);
@@ -322,13 +324,20 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         /**
-         * Sets how large the body of a request may be: 16 MiB by default.
+         * Sets how large the body of a request may be: 16 MiB by default. A small heap lowers this limit.
          *
          * @param bytes the number of bytes
          * @return this builder
          */
         public Builder bodyBytes(int bytes) {
             bodyBytesMax = bytes;
+            return this;
+        }
+
+        /** Sets the heap that the memory for requests follows, and how long a request waits for memory. */
+        Builder memory(long bytes, long waitMillis) {
+            heapBytes = bytes;
+            memoryWaitMillis = waitMillis;
             return this;
         }
 
@@ -427,10 +436,11 @@ public final class RevtreeServer implements AutoCloseable {
             logins.add(0, sessions);
             ServedTree tree = new ServedTree(root, isStrict);
             WatchResource watches = new WatchResource(tree);
-            StoreResource storeResource = new StoreResource(store);
+            MemoryBudget budget = new MemoryBudget(heapBytes, memoryWaitMillis, () -> jetty);
+            StoreResource storeResource = new StoreResource(store, budget);
             SiteGuard site = new SiteGuard(Set.copyOf(hosts), Set.copyOf(origins));
             BodyLimit limit = new BodyLimit(bodyBytesMax, bodyBytesPerSecond);
-            HttpApi api = new HttpApi(tree, site, sessions, logins, limit, watches, storeResource, metrics);
+            HttpApi api = new HttpApi(tree, site, sessions, logins, limit, budget, watches, storeResource, metrics);
             jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, api)));
             jetty.setErrorHandler(api::refused);
             try {

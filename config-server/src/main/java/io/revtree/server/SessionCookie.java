@@ -8,8 +8,8 @@ import org.eclipse.jetty.server.Response;
 
 /**
  * Cookie that keeps a browser's session. A browser has one cookie of a name for all ports of a host, so each server uses
- * a name of its own: with the port that the browser calls, and a hash of the address at which the request arrives, which
- * differs for servers behind one proxy.
+ * a name of its own: with the port that the browser calls, and a hash of the local address and the path prefix, which
+ * differ for servers behind one proxy.
  */
 final class SessionCookie {
 
@@ -51,7 +51,7 @@ final class SessionCookie {
     }
 
     private static String name(Request request) {
-        String arrival = Request.getLocalAddr(request) + " " + Request.getLocalPort(request);
+        String arrival = Request.getLocalAddr(request) + " " + Request.getLocalPort(request) + PathPrefix.of(request);
         return PREFIX + "_" + Request.getServerPort(request) + "_"
                 + HexFormat.of().toHexDigits(arrival.hashCode());
     }

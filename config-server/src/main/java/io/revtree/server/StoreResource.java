@@ -23,8 +23,8 @@ final class StoreResource implements AutoCloseable {
     private final @Nullable StoreService service;
     private final Semaphore watches = new Semaphore(WATCHES_MAX);
 
-    StoreResource(@Nullable KvStore store) {
-        service = store == null ? null : new StoreService(store);
+    StoreResource(@Nullable KvStore store, MemoryBudget budget) {
+        service = store == null ? null : new StoreService(store, budget.workBytesMax());
     }
 
     /** Carries out one operation. That of a watch lasts as long as the client listens. */
@@ -42,11 +42,19 @@ final class StoreResource implements AutoCloseable {
             throw new HttpFault(503, FaultKind.TRY_AGAIN, "too many clients watch the store; this one has to poll it");
         }
         response.getHeaders().put("Content-Type", "application/octet-stream");
-        try (InputStream in = Request.asInputStream(call.request());
-                OutputStream out = Response.asBufferedOutputStream(call.request(), response)) {
-            if (!service.answer(operation, in, out, call.caller()::isLoggedIn)) {
+        try (InputStream in = Request.asInputStream(call.request())) {
+            // To close it after a fault would end the response as if it were whole.
+            OutputStream out = Response.asBufferedOutputStream(call.request(), response);
+            if (!service.answer(
+                    operation, in, call.request().getLength(), call::reserve, out, call.caller()::isLoggedIn)) {
                 throw new HttpFault(404, FaultKind.NOT_FOUND, "a store has no operation " + operation);
             }
+            out.close();
+        } catch (IOException e) {
+            if (response.isCommitted()) {
+                throw e;
+            }
+            throw new HttpFault(400, FaultKind.INVALID, "the body is not a whole request to a store: " + e, e);
         } finally {
             if (isWatch) {
                 watches.release();

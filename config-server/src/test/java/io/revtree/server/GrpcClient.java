@@ -15,6 +15,8 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +73,27 @@ final class GrpcClient implements AutoCloseable {
                 method(method, MethodType.UNARY, request, response),
                 options.withDeadlineAfter(1, TimeUnit.MINUTES),
                 request);
+    }
+
+    /** Calls a method of the tree with an encoded message, and ignores the answer. */
+    void callWithBytes(String method, byte[] request) {
+        MethodDescriptor.Marshaller<InputStream> raw = new MethodDescriptor.Marshaller<>() {
+            @Override
+            public InputStream stream(InputStream bytes) {
+                return bytes;
+            }
+
+            @Override
+            public InputStream parse(InputStream bytes) {
+                return InputStream.nullInputStream();
+            }
+        };
+        MethodDescriptor<InputStream, InputStream> called = MethodDescriptor.newBuilder(raw, raw)
+                .setFullMethodName(TREE + method)
+                .setType(MethodType.UNARY)
+                .build();
+        InputStream unused = ClientCalls.blockingUnaryCall(
+                channel(), called, options.withDeadlineAfter(5, TimeUnit.MINUTES), new ByteArrayInputStream(request));
     }
 
     /** Calls a method of the tree that answers with several messages. */

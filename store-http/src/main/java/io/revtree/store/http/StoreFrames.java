@@ -6,10 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +40,16 @@ final class StoreFrames {
     }
 
     static byte @Nullable [] readValue(DataInputStream in) throws IOException {
+        return readValue(in, BYTES_MAX);
+    }
+
+    static byte @Nullable [] readValue(DataInputStream in, long bytesMax) throws IOException {
         int length = in.readInt();
         if (length == -1) {
             return null;
         }
-        if (length < 0 || length > BYTES_MAX) {
-            throw new IOException("a value has " + length + " bytes");
+        if (length < 0 || length > bytesMax) {
+            throw new IOException("a value has " + length + " bytes, and there is room for " + bytesMax);
         }
         byte[] value = in.readNBytes(length);
         if (value.length < length) {
@@ -62,7 +63,11 @@ final class StoreFrames {
     }
 
     static String readText(DataInputStream in) throws IOException {
-        byte[] text = readValue(in);
+        return readText(in, BYTES_MAX);
+    }
+
+    static String readText(DataInputStream in, int bytesMax) throws IOException {
+        byte[] text = readValue(in, bytesMax);
         if (text == null) {
             throw new IOException("a text is missing");
         }
@@ -82,33 +87,12 @@ final class StoreFrames {
         return BlobId.of(id);
     }
 
-    static Set<BlobId> readIds(DataInputStream in) throws IOException {
-        Set<BlobId> ids = new LinkedHashSet<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            ids.add(readId(in));
-        }
-        return ids;
-    }
-
     static void write(DataOutputStream out, Map<BlobId, byte[]> blobs) throws IOException {
         out.writeInt(blobs.size());
         for (Map.Entry<BlobId, byte[]> blob : blobs.entrySet()) {
             out.write(blob.getKey().toBytes());
             write(out, blob.getValue());
         }
-    }
-
-    static Map<BlobId, byte[]> readBlobs(DataInputStream in) throws IOException {
-        Map<BlobId, byte[]> blobs = new LinkedHashMap<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            BlobId id = readId(in);
-            byte[] value = readValue(in);
-            if (value == null) {
-                throw new IOException("blob " + id + " has no value");
-            }
-            blobs.put(id, value);
-        }
-        return blobs;
     }
 
     /** Reads what stands before an element of a list; returns false at the end. */

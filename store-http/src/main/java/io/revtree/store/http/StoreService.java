@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +36,11 @@ public final class StoreService {
     /** Greatest size of the blobs in one request, which the server holds in memory and proxies must let pass. */
     private static final long BATCH_BYTES_MAX = 64L << 20;
 
-    private static final int BATCH_BLOBS_MAX = 1 << 16;
-
-    private static final long ALIVE_SECONDS = 10;
+    /** Time after which a watch without hints shows that its connection lives. */
+    static final long ALIVE_SECONDS = 10;
 
     private final KvStore store;
+    private final long batchBytesMax;
 
     /** Changed refs that wait to be sent, for each watch. */
     private final Set<BlockingQueue<String>> watches = ConcurrentHashMap.newKeySet();
@@ -52,7 +53,19 @@ public final class StoreService {
      * @param store the store, which stays open
      */
     public StoreService(KvStore store) {
+        this(store, Long.MAX_VALUE);
+    }
+
+    /**
+     * Creates the service of a store that has limited memory. Clients are told to send batches that fit.
+     *
+     * @param store the store, which stays open
+     * @param memoryBytesMax the heap that one request may use
+     */
+    public StoreService(KvStore store, long memoryBytesMax) {
         this.store = store;
+        this.batchBytesMax = Math.max(
+                StoreLimits.BLOB_BYTES_LEAST, Math.min(BATCH_BYTES_MAX, StoreRequest.batchBytesWithin(memoryBytesMax)));
     }
 
     /**
@@ -83,11 +96,34 @@ public final class StoreService {
      */
     public boolean answer(String operation, InputStream request, OutputStream response, BooleanSupplier isAllowed)
             throws IOException {
+        return answer(operation, request, -1, bytes -> {}, response, isAllowed);
+    }
+
+    /**
+     * Answers a request, and asks for the memory of its ids or blobs before it reads them.
+     *
+     * @param operation the last segment of the request's URL
+     * @param request the body of the request
+     * @param length the length of the body; negative if it is not known
+     * @param reserve called at most once, with a number of bytes; returns when they may be used, or throws
+     * @param response gets the response
+     * @param isAllowed returns whether a watch may go on
+     * @return false if there is no such operation; nothing was written
+     * @throws IOException if the client is gone, or sent what no client of Revtree sends
+     */
+    public boolean answer(
+            String operation,
+            InputStream request,
+            long length,
+            LongConsumer reserve,
+            OutputStream response,
+            BooleanSupplier isAllowed)
+            throws IOException {
         StoreOperation known = StoreOperation.of(operation);
         if (known == null) {
             return false;
         }
-        DataInputStream in = new DataInputStream(request);
+        StoreRequest in = new StoreRequest(new DataInputStream(request), length, batchBytesMax, reserve);
         DataOutputStream out = new DataOutputStream(response);
         try {
             answer(known, in, out, isAllowed);
@@ -110,19 +146,19 @@ public final class StoreService {
         StoreFrames.write(out, String.valueOf(fault.getMessage()));
     }
 
-    private void answer(StoreOperation operation, DataInputStream in, DataOutputStream out, BooleanSupplier isAllowed)
+    private void answer(StoreOperation operation, StoreRequest in, DataOutputStream out, BooleanSupplier isAllowed)
             throws IOException {
         switch (operation) {
             case LIMITS -> {
                 StoreLimits limits = store.limits();
                 out.writeByte(StoreFrames.OK);
-                out.writeLong(Math.min(limits.blobBytesMax(), BATCH_BYTES_MAX));
-                out.writeInt(Math.min(limits.blobsPerBatchMax(), BATCH_BLOBS_MAX));
-                out.writeLong(Math.min(limits.batchBytesMax(), BATCH_BYTES_MAX));
+                out.writeLong(Math.min(limits.blobBytesMax(), batchBytesMax));
+                out.writeInt(Math.min(limits.blobsPerBatchMax(), StoreRequest.BLOBS_MAX));
+                out.writeLong(Math.min(limits.batchBytesMax(), batchBytesMax));
             }
-            case READ -> read(List.copyOf(StoreFrames.readIds(in)), out);
+            case READ -> read(List.copyOf(in.ids()), out);
             case WRITE -> {
-                store.writeBlobs(StoreFrames.readBlobs(in));
+                store.writeBlobs(in.blobs());
                 out.writeByte(StoreFrames.OK);
             }
             case MOMENT -> {
@@ -131,29 +167,29 @@ public final class StoreService {
                 out.writeLong(moment);
             }
             case DELETE -> {
-                StoreMoment before = new StoreMoment(in.readLong());
-                store.deleteBlobs(StoreFrames.readIds(in), before);
+                StoreMoment before = in.moment();
+                store.deleteBlobs(in.ids(), before);
                 out.writeByte(StoreFrames.OK);
             }
             case SCAN -> scan(out);
             case REF -> {
-                byte[] value = store.readRef(StoreFrames.readText(in));
+                byte[] value = store.readRef(in.name());
                 out.writeByte(StoreFrames.OK);
                 StoreFrames.write(out, value);
             }
-            case REFS -> refs(store.listRefs(StoreFrames.readText(in)), out);
+            case REFS -> refs(store.listRefs(in.name()), out);
             case MOVE -> {
-                String name = StoreFrames.readText(in);
-                byte @Nullable [] expected = StoreFrames.readValue(in);
-                moved(store.compareAndSetRef(name, expected, StoreFrames.readValue(in)), out);
+                String name = in.name();
+                byte @Nullable [] expected = in.refValue();
+                moved(store.compareAndSetRef(name, expected, in.refValue()), out);
             }
             case PUBLISH -> {
-                Map<BlobId, byte[]> blobs = StoreFrames.readBlobs(in);
-                String name = StoreFrames.readText(in);
-                byte @Nullable [] expected = StoreFrames.readValue(in);
-                moved(store.publish(blobs, name, expected, StoreFrames.readValue(in)), out);
+                Map<BlobId, byte[]> blobs = in.blobs();
+                String name = in.name();
+                byte @Nullable [] expected = in.refValue();
+                moved(store.publish(blobs, name, expected, in.refValue()), out);
             }
-            case WATCH -> watch(StoreFrames.readText(in), out, isAllowed);
+            case WATCH -> watch(in.name(), out, isAllowed);
         }
     }
 

@@ -1,0 +1,167 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.revtree.Schema;
+import io.revtree.server.DenseBodies.Shape;
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import io.revtree.v1.TreeProtos.CommitRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.eclipse.jetty.server.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A server in a JVM with 256 MiB that ends when its heap is full. {@code -Drevtree.heap.shapes=REGEX} chooses the kinds
+ * of requests that are sent at the bound.
+ */
+class SmallHeapTest {
+
+    private static final long BOUND = new MemoryBudget(256 << 20, 0, Server::new).workBytesMax();
+    private static final SchemaTypes TYPES = new SchemaTypes(Schema.of(SmallHeapServer.NETWORK));
+
+    private final Process server =
+            ChildJvm.start(List.of("-Xmx256m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"), SmallHeapServer.class);
+    private final URI uri = URI.create(server.inputReader().readLine());
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final GrpcClient grpc = GrpcClient.of(uri);
+    private final ExecutorService clients = Executors.newCachedThreadPool();
+
+    SmallHeapTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        clients.shutdownNow();
+        grpc.close();
+        server.destroyForcibly();
+    }
+
+    static Stream<Shape> shapes() {
+        String chosen = System.getProperty("revtree.heap.shapes", "zeros|gRPC: child messages with keys");
+        return DenseBodies.all().stream().filter(shape -> shape.name().matches(chosen));
+    }
+
+    private static long cost(Shape shape, int values) {
+        byte[] body = shape.body().apply(values);
+        return shape.isGrpc()
+                ? MessageCost.of(body, 0, CommitRequest.getDescriptor(), TYPES::named)
+                : JsonCost.of(body, TYPES);
+    }
+
+    /** Returns a body whose cost is about a multiple of the bound. */
+    private static byte[] body(Shape shape, double times) {
+        long perThousand = cost(shape, 3_000) - cost(shape, 2_000);
+        return shape.body().apply((int) (times * BOUND * 1_000 / perThousand));
+    }
+
+    private String send(Shape shape, byte[] body) throws IOException, InterruptedException {
+        if (shape.isGrpc()) {
+            return call(grpc, "Commit", body);
+        }
+        HttpRequest request = HttpRequest.newBuilder(URI.create(uri + shape.path()))
+                .header("Content-Type", shape.type())
+                .method(shape.method(), BodyPublishers.ofByteArray(body))
+                .build();
+        int status = http.send(request, BodyHandlers.discarding()).statusCode();
+        return status == 413 ? "too large" : status < 500 ? "read" : String.valueOf(status);
+    }
+
+    private static String call(GrpcClient client, String method, byte[] message) {
+        try {
+            client.callWithBytes(method, message);
+            return "read";
+        } catch (StatusRuntimeException e) {
+            Status.Code code = e.getStatus().getCode();
+            return code == Status.Code.RESOURCE_EXHAUSTED
+                    ? "too large"
+                    : code == Status.Code.INVALID_ARGUMENT ? "read" : e.toString();
+        }
+    }
+
+    private List<String> atOnce(List<Callable<String>> requests) throws Exception {
+        List<String> outcomes = new ArrayList<>();
+        for (Future<String> outcome : clients.invokeAll(requests)) {
+            outcomes.add(outcome.get());
+        }
+        assertThat(server.isAlive()).isTrue();
+        return outcomes;
+    }
+
+    @ParameterizedTest
+    @MethodSource("shapes")
+    void requestsBelowTheBoundTakeTurnsAndOneAboveItIsRefused(Shape shape) throws Exception {
+        byte[] below = body(shape, 0.95);
+        byte[] above = body(shape, 1.05);
+        List<Callable<String>> requests = new ArrayList<>(Collections.nCopies(4, () -> send(shape, below)));
+        requests.add(() -> send(shape, above));
+
+        assertThat(atOnce(requests)).containsExactly("read", "read", "read", "read", "too large");
+    }
+
+    @Test
+    void manyRequestsThatCanNeverFitAreRefused() throws Exception {
+        List<Callable<String>> requests = new ArrayList<>();
+        for (Shape shape : DenseBodies.all()) {
+            byte[] body = body(shape, 1.1);
+            requests.add(() -> send(shape, body));
+        }
+        Shape zeros = DenseBodies.all().get(0);
+        byte[] longest = ("[" + "0,".repeat(7_000_000) + "0]").getBytes(StandardCharsets.UTF_8);
+        requests.addAll(Collections.nCopies(20, () -> send(zeros, longest)));
+        byte[] emptyEdits = new byte[15_000_000];
+        for (int i = 0; i < emptyEdits.length; i += 2) {
+            emptyEdits[i] = 0x0a;
+        }
+        for (String method : List.of("Commit", "Commit", "Commit", "Commit", "Find", "Merge", "Watch")) {
+            requests.add(() -> call(grpc, method, emptyEdits));
+            requests.add(() -> call(grpc.compressing("gzip"), method, emptyEdits));
+        }
+
+        assertThat(atOnce(requests)).containsOnly("too large");
+    }
+
+    @Test
+    void theLargestBatchesOfTheStoreTakeTurns() throws Exception {
+        try (KvStore store = KvStores.open(uri + "?requestTimeout=10m")) {
+            byte[] blob = new byte[1 << 18];
+            Map<BlobId, byte[]> batch = new HashMap<>();
+            while ((batch.size() + 1L) * blob.length <= store.limits().batchBytesMax()) {
+                batch.put(
+                        BlobId.of(ByteBuffer.allocate(BlobId.BYTES)
+                                .putInt(batch.size())
+                                .array()),
+                        blob);
+            }
+            Callable<String> write = () -> {
+                store.writeBlobs(batch);
+                return "written";
+            };
+
+            assertThat(atOnce(Collections.nCopies(8, write))).containsOnly("written");
+        }
+    }
+}
