@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.openqa.selenium.Alert;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -24,6 +26,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
@@ -44,6 +47,11 @@ final class Browser implements AutoCloseable {
     }
 
     static Browser open(RevtreeServer server, boolean isDark) {
+        return open(server.uri().toString(), isDark);
+    }
+
+    /** Opens a browser for the server at a URL, which may have a prefix. */
+    static Browser open(String server, boolean isDark) {
         File driver = program("chromedriver");
         File chromium = program("chromium");
         if (driver == null || chromium == null) {
@@ -74,8 +82,7 @@ final class Browser implements AutoCloseable {
                 .usingDriverExecutable(driver)
                 .usingAnyFreePort()
                 .build();
-        Browser browser =
-                new Browser(new ChromeDriver(service, options), server.uri().toString());
+        Browser browser = new Browser(new ChromeDriver(service, options), server);
         browser.resize(1280, 860);
         return browser;
     }
@@ -133,6 +140,41 @@ final class Browser implements AutoCloseable {
 
     void back() {
         driver.navigate().back();
+    }
+
+    void forward() {
+        driver.navigate().forward();
+    }
+
+    void reload() {
+        driver.navigate().refresh();
+    }
+
+    /** Waits for a question of the page, and answers it. */
+    void answer(boolean isYes) {
+        Alert question = new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS).until(ExpectedConditions.alertIsPresent());
+        if (isYes) {
+            question.accept();
+        } else {
+            question.dismiss();
+        }
+    }
+
+    /** Replaces the text of a field in the form. */
+    void fill(String field, String text) {
+        find("form.fields [name=" + field + "]").sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE, text);
+    }
+
+    /** Submits the form, and returns the dialog with its change. */
+    WebElement preview() {
+        find("form.fields button.main").click();
+        return find("dialog[open]");
+    }
+
+    /** Confirms the change in the dialog as soon as that is possible, and waits until it is committed. */
+    void commit() {
+        find("dialog button.main:enabled").click();
+        awaitGone("dialog, form.fields");
     }
 
     /** Returns what the address has after the name of the server. */

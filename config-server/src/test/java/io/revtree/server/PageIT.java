@@ -2,14 +2,6 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.DescriptorValidationException;
-import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.TextFormat;
-import com.google.protobuf.TextFormat.ParseException;
-import com.google.protobuf.util.JsonFormat;
 import io.revtree.Collected;
 import io.revtree.Commit;
 import io.revtree.CommitOptions;
@@ -17,13 +9,11 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.Pruned;
 import io.revtree.Retention;
-import io.revtree.Schema;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.AdminState;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.examples.access.Note;
-import io.revtree.examples.access.Port;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore;
@@ -137,152 +127,6 @@ class PageIT {
             Device device = device("/devices/olt-01");
             assertThat(device.getVlan()).isEqualTo(99);
             assertThat(device.getLabelsMap()).containsEntry("site", "Faro");
-        }
-    }
-
-    @Test
-    void anEditThatOthersOvertakeShowsWhatItReplaces() {
-        try (Browser browser = Browser.open(network.server, false)) {
-            browser.go(DEVICE + "?edit");
-            WebElement vlan = browser.find("input[name=vlan]");
-            vlan.clear();
-            vlan.sendKeys("99");
-            edit("Bruno", "Move on", device -> device.setVlan(13).setModel("G5"));
-            browser.find("form.fields button.main").click();
-            assertThat(browser.find("dialog .before").getText()).isEqualTo("13");
-            browser.find("dialog button.main").click();
-            browser.awaitGone("form.fields");
-
-            Device device = device("/devices/olt-01");
-            assertThat(device.getVlan()).isEqualTo(99);
-            assertThat(device.getModel()).isEqualTo("G5");
-        }
-    }
-
-    @Test
-    void aConcurrentChangeIsShownBeforeItIsReplaced() {
-        try (Browser browser = Browser.open(network.server, false)) {
-            browser.go(DEVICE + "?at=main~2");
-            browser.find("button", "Make it like this").click();
-            browser.find("dialog[open]");
-            edit("Bruno", "Exchange it", device -> device.setModel("G5"));
-            browser.find("dialog button.main").click();
-
-            assertThat(browser.find("dialog .problem").getText()).contains("in the meantime");
-            assertThat(browser.find("dialog[open]").getText()).contains("G5");
-            assertThat(device("/devices/olt-01").getModel()).isEqualTo("G5");
-            browser.find("dialog button.main").click();
-            browser.awaitGone("dialog");
-            assertThat(device("/devices/olt-01").getModel()).isEmpty();
-        }
-    }
-
-    @Test
-    void aConcurrentAdditionIsShownBeforeItIsRemoved() {
-        try (Browser browser = Browser.open(network.server, false)) {
-            browser.go(DEVICE);
-            browser.find("main button", "Remove").click();
-            browser.find("dialog[open]");
-            network.root.add(
-                    "/devices/olt-01/ports", Port.newBuilder().setPortNo(5).build());
-            browser.find("dialog button.main").click();
-
-            assertThat(browser.find("dialog .problem").getText()).contains("in the meantime");
-            assertThat(browser.find("dialog[open]").getText()).contains("/devices/olt-01/ports/5");
-            assertThat(network.root.refresh().exists("/devices/olt-01/ports/5")).isTrue();
-            browser.find("dialog button.main").click();
-            browser.awaitGone("dialog");
-            assertThat(network.root.refresh().exists("/devices/olt-01")).isFalse();
-        }
-    }
-
-    @Test
-    void aNodeWithoutAKeyIsNotRemovedInPlaceOfAnother() {
-        for (String text : List.of("first", "second")) {
-            network.root.add("/notes", Note.newBuilder().setText(text).build());
-        }
-        try (Browser browser = Browser.open(network.server, false)) {
-            browser.go("/tree/notes/0");
-            browser.find("main button", "Remove").click();
-            assertThat(browser.find("dialog .before").getText()).contains("first");
-            network.root.remove("/notes/0");
-            browser.find("dialog button.main").click();
-
-            assertThat(browser.find("dialog .problem").getText()).contains("in the meantime");
-            assertThat(browser.find("dialog .before").getText()).contains("second");
-            assertThat(network.root.refresh().list("/notes", Note.class))
-                    .extracting(Note::getText)
-                    .containsExactly("second");
-        }
-    }
-
-    @Test
-    void aMergeBringsTheCommitsThatWereShown() {
-        ConfigBranch rollout = network.root.branch("rollout", "main");
-        edit(rollout, "/devices/olt-01", device -> device.setVlan(300));
-        try (Browser browser = Browser.open(network.server, false)) {
-            browser.go("/branches");
-            browser.find("button", "Merge into main").click();
-            browser.find("dialog[open]");
-            edit(rollout, "/devices/olt-01", device -> device.setModel("G5"));
-            browser.find("dialog button.main").click();
-            browser.awaitGone("dialog");
-
-            assertThat(device("/devices/olt-01").getVlan()).isEqualTo(300);
-            assertThat(device("/devices/olt-01").getModel()).isEmpty();
-        }
-    }
-
-    @Test
-    void fieldsCanHaveAnyNamesAndNumbersAllTheirDigits() throws IOException {
-        Schema schema = cables();
-        Descriptor cable = schema.root().findFieldByName("cables").getMessageType();
-        DynamicMessage first = DynamicMessage.newBuilder(cable)
-                .setField(cable.findFieldByName("id"), "a")
-                .setField(cable.findFieldByName("length"), 120)
-                .setField(cable.findFieldByName("elements"), "copper")
-                .build();
-        try (KvStore store = KvStores.open("memory:");
-                ConfigRoot root =
-                        ConfigRoot.builder(store, schema).create(DynamicMessage.getDefaultInstance(schema.root()));
-                RevtreeServer server = RevtreeServer.builder(root)
-                        .withoutLogin("anna")
-                        .stopIdleMillis(1)
-                        .start();
-                Browser browser = Browser.open(server, false)) {
-            root.add("/cables", first);
-            browser.go("/tree/cables/a?edit");
-            browser.find("[name=item]").sendKeys("7");
-            browser.find("[name=serials]").sendKeys("[9007199254740993]");
-            browser.find("form.fields button.main").click();
-            browser.find("dialog button.main").click();
-            browser.awaitGone("form.fields");
-
-            assertThat(JsonFormat.printer().omittingInsignificantWhitespace().print(root.get("/cables/a")))
-                    .isEqualTo("{\"id\":\"a\",\"length\":120,\"item\":7,\"elements\":\"copper\","
-                            + "\"serials\":[\"9007199254740993\"]}");
-        }
-    }
-
-    /** Returns a schema with fields that are called like members of a form in a browser. */
-    private static Schema cables() {
-        try {
-            FileDescriptorProto file = TextFormat.parse("""
-                    name: "cables.proto" syntax: "proto3"
-                    message_type { name: "Site"
-                      field { name: "cables" number: 1 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".Cable" } }
-                    message_type { name: "Cable"
-                      field { name: "id" number: 1 label: LABEL_OPTIONAL type: TYPE_STRING }
-                      field { name: "length" number: 2 label: LABEL_OPTIONAL type: TYPE_UINT32 }
-                      field { name: "item" number: 3 label: LABEL_OPTIONAL type: TYPE_UINT32 }
-                      field { name: "elements" number: 4 label: LABEL_OPTIONAL type: TYPE_STRING }
-                      field { name: "serials" number: 5 label: LABEL_REPEATED type: TYPE_UINT64 } }
-                    """, FileDescriptorProto.class);
-            Descriptor site =
-                    FileDescriptor.buildFrom(file, new FileDescriptor[0]).findMessageTypeByName("Site");
-            return Schema.builder(site).child("Site.cables", "id").build();
-        } catch (ParseException | DescriptorValidationException e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -457,18 +301,6 @@ class PageIT {
     }
 
     @Test
-    void aWrongValueIsRefusedInTheForm() {
-        try (Browser browser = Browser.open(network.server, false)) {
-            browser.go(DEVICE + "?edit");
-            browser.find("input[name=vlan]").sendKeys("x");
-            browser.find("form.fields button.main").click();
-            assertThat(browser.find("[role=alert]", "vlan").getText())
-                    .isEqualTo("vlan: \"12x\" is not a whole number from 0 to 4294967295");
-            assertThat(browser.find("input[name=vlan]").getDomProperty("value")).isEqualTo("12x");
-        }
-    }
-
-    @Test
     void fieldsOfAnEarlierStateArePutBackOneByOne() {
         String first = network.root.at("main~2").commit().id().toString();
         try (Browser browser = Browser.open(network.server, false)) {
@@ -638,7 +470,7 @@ class PageIT {
             browser.go("/branches");
             browser.find("button", "Merge into main").click();
             browser.find("dialog label", "Take rollout");
-            browser.hold("take=");
+            browser.hold("dry_run=");
             browser.all("dialog label").stream()
                     .filter(label -> label.getText().contains("Take rollout"))
                     .forEach(label -> {

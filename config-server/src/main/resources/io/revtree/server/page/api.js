@@ -1,12 +1,23 @@
 // Requests to the server.
+import {toJson} from './json.js';
 
-/** Thrown for a response that is not a success; has the members of its problem details. */
+/** The path under which the browser reaches the server: empty, or the prefix of a proxy. The scripts are one level below. */
+export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
+
+/** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
+const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;
+
+/** Thrown for a response that is not a success, and for input that cannot be sent. */
 export class Problem extends Error {
-  constructor(status, details) {
-    // The place in the request's body means nothing to those who have filled in a form.
-    super((details.detail ?? `the server answered ${status}`).replace(/^the body, line \d+, \$\S*?\.?([^.\s]+) of \S+:/, '$1:'));
+  /**
+   * @param {number} status the status of the response; 0 if there is none
+   * @param {string} detail
+   * @param {string} field the field whose value is wrong; empty if that is not known
+   */
+  constructor(status, detail, field = '') {
+    super(detail);
     this.status = status;
-    this.conflicts = details.conflicts ?? [];
+    this.field = field;
   }
 
   /** Returns whether the server or its store is unavailable, so that the same request can succeed later. */
@@ -15,53 +26,96 @@ export class Problem extends Error {
   }
 }
 
-/** Returns the response to a request with its whole text. The connection can fail until the last byte has come. */
+/**
+ * Returns what was caught if it is a problem, and throws it again otherwise.
+ * @param {unknown} caught
+ */
+export function asProblem(caught) {
+  if (caught instanceof Problem) return caught;
+  throw caught;
+}
+
+/**
+ * @param {number} status
+ * @param {string} detail
+ */
+function refusal(status, detail = `the server answered ${status}`) {
+  const [position = '', place = ''] = IN_BODY.exec(detail) ?? [];
+  return new Problem(status, `${place && `${place}: `}${detail.slice(position.length)}`, place.split(/[.[]/)[0]);
+}
+
+/**
+ * Returns the response to a request with its whole text. The connection can fail until the last byte has come.
+ * @param {string} url
+ * @param {RequestInit} request
+ */
 async function exchange(url, request) {
   try {
-    const response = await fetch(url, request);
+    const response = await fetch(ROOT + url, request);
     return {response, text: await response.text()};
   } catch {
-    throw new Problem(0, {detail: 'The server does not answer.'});
+    throw new Problem(0, 'The server does not answer.');
   }
 }
 
-/** Sends a request; returns the JSON of the response, and the commit that it shows. */
-export async function send(method, url, {body, type = 'application/json'} = {}) {
-  const headers = {'Revtree-Page': '1'};
-  if (body !== undefined) headers['Content-Type'] = type;
-  const {response, text} = await exchange(url, {method, headers, body: body === undefined ? undefined : JSON.stringify(body)});
+/**
+ * Sends a request, and returns the JSON of the response.
+ * @param {string} method
+ * @param {string} url the URL from /v1/ on
+ * @param {{body?: unknown, conditions?: Record<string, string>}} content
+ * @returns {Promise<any>}
+ */
+export async function send(method, url, {body, conditions} = {}) {
+  const headers = new Headers({'Revtree-Page': '1', ...conditions});
+  if (body !== undefined) headers.set('Content-Type', 'application/json');
+  const {response, text} = await exchange(url, {method, headers, body: body === undefined ? undefined : toJson(body)});
   const json = response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text) : {};
-  if (!response.ok) throw new Problem(response.status, json);
-  return {json, commit: response.headers.get('Revtree-Commit')};
+  if (!response.ok) throw refusal(response.status, json.detail);
+  return json;
 }
 
-export const get = async (url) => (await send('GET', url)).json;
+/**
+ * @param {string} url
+ * @param {Query} parameters
+ */
+export const get = (url, parameters = {}) => send('GET', withQuery(url, parameters));
 
-/** Returns the result of a read, or null if its target does not exist or is gone. */
+/**
+ * Returns the id of the newest commit.
+ * @returns {Promise<string>}
+ */
+export const newest = async () => (await get('/v1/log', {limit: 1})).commits[0].id;
+
+/**
+ * Returns the result of a read, or null if its target does not exist or is gone.
+ * @template T
+ * @param {Promise<T>} reading
+ */
 export async function ifFound(reading) {
   try {
     return await reading;
   } catch (problem) {
-    if (problem instanceof Problem && [400, 404, 410].includes(problem.status)) return null;
+    if ([400, 404, 410].includes(asProblem(problem).status)) return null;
     throw problem;
   }
 }
 
-/** Logs in with a token, which the browser then no longer needs. */
+/**
+ * Logs in with a token, which the browser then no longer needs.
+ * @param {string} token
+ */
 export async function login(token) {
   const {response} = await exchange('/v1/login', {method: 'POST', headers: {Authorization: `Bearer ${token}`}});
-  if (!response.ok) throw new Problem(response.status, {detail: 'This token is not known. Ask an administrator for a new one.'});
+  if (!response.ok) throw new Problem(response.status, 'This token is not known. Ask an administrator for a new one.');
 }
 
-/** Returns a query string without the parameters that are undefined, null or empty. */
-export function query(parameters) {
-  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null && value !== '');
-  const text = given.flatMap(([name, value]) => [value].flat().map((one) => `${name}=${encodeURIComponent(one)}`));
-  return text.length ? `?${text.join('&')}` : '';
-}
-
-/** Returns a URL with more parameters. */
+/**
+ * Returns a URL with more parameters, except those that are undefined, null or empty.
+ * @param {string} url
+ * @param {Query} parameters
+ */
 export function withQuery(url, parameters) {
-  const more = query(parameters).slice(1);
-  return more ? `${url}${url.includes('?') ? '&' : '?'}${more}` : url;
+  const more = Object.entries(parameters)
+    .flatMap(([name, value]) => [value ?? ''].flat().filter((one) => one !== '').map((one) => `${name}=${encodeURIComponent(one)}`));
+  return more.length ? `${url}${url.includes('?') ? '&' : '?'}${more.join('&')}` : url;
 }

@@ -1,57 +1,107 @@
-// Changes to a node, as proposals for the user to see before they are made.
-import {get, query, send} from './api.js';
+// Changes to a node, as proposals for the user to see before they are made. Each is made from the state that the user has
+// seen, and the server merges it with the commits since. The suggested messages have no values, which may be secrets.
+import {withQuery} from './api.js';
 import * as places from './places.js';
-import {text} from './values.js';
+import {follow} from './positions.js';
 
-const short = (message) => message.replace(/\s+/g, ' ').slice(0, 200);
+/** @type {[string, string]} */
+const SIDES = ['the other change', 'your change'];
 
-/** Returns the newest commit. A request that names it as its base is refused if others have changed the same since. */
-const newest = async () => (await get('/v1/log?limit=1')).commits[0].id;
-
-/** Proposes new values for some fields, whatever the others are. */
-const change = (page, path, names, values, proposal) => page.propose({
-  ...proposal,
-  request: async () => {
-    const {json: current, commit} = await send('GET', places.api(path));
-    const patch = Object.fromEntries(names.map((name) => [name, replacing(current[name], values[name] ?? null)]));
-    return {method: 'POST', url: '/v1/commits', body: {base: commit, edits: [{op: 'patch', path, value: patch}]}};
-  },
-});
-
-/** Proposes the values that a user has edited. Resolves to the commit, or to null if there is none. */
-export const edit = (page, path, names, values) => {
-  const what = names.length === 1 ? `Set ${names[0]} of ${places.title(path)} to ${text(values[names[0]]) || 'unset'}` : `Change ${names.join(', ')} of ${places.title(path)}`;
-  return change(page, path, names, values, {title: `Change ${places.title(path)}`, action: 'Save', message: short(what)});
-};
-
-/** Proposes the value that a field had in an earlier state; of a oneof, all fields. */
-export const putBack = (page, place, field, earlier) => {
-  const names = field.oneof ? place.fields.filter((one) => one.oneof === field.oneof).map((one) => one.name) : [field.name];
-  return change(page, place.path, names, earlier, {
-    title: `Put ${field.name} back`, action: 'Put back', message: short(`Put ${field.name} back to ${text(earlier[field.name]) || 'unset'}`),
+/**
+ * Proposes one edit at a place. Resolves to the commit with the path that the place has then, or to null if there is none.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {{op: string, value?: Values}} edit
+ * @param {Pick<Proposal, 'title' | 'action' | 'message'>} texts
+ */
+async function propose(page, seen, edit, texts) {
+  let path = seen.place.path;
+  const made = await page.propose({
+    ...texts,
+    sides: SIDES,
+    async request(newest) {
+      const target = await follow(seen, newest);
+      path = target.path;
+      // A new child replaces nothing, unless it is added below a position.
+      const base = edit.op === 'add' && !seen.place.list ? newest : target.base;
+      return {url: '/v1/commits', body: {base, edits: [{...edit, path}]}};
+    },
   });
-};
+  return made && {path, changes: made.changes};
+}
 
-/** Proposes an earlier state of a place with everything below it. */
-export const restore = (page, path, at, title) => page.propose({
-  title, action: 'Put back', message: short(`Restore ${places.title(path)}`),
-  request: async () => ({method: 'POST', url: `/v1/restore${query({path, rev: at, base: await newest()})}`}),
+/**
+ * Returns the edit that gives some fields new values. It is a put, because a merge patch cannot set a null in a Struct.
+ * @param {Field[]} fields
+ * @param {Values} values the fields that the user has seen
+ * @param {Values} changed the new values; undefined clears a field
+ */
+function put(fields, values, changed) {
+  const chosen = fields.filter(({name, oneof}) => oneof && changed[name] !== undefined).map(({oneof}) => oneof);
+  const rivals = fields.filter(({oneof}) => chosen.includes(oneof)).map(({name}) => [name, undefined]);
+  return {op: 'put', value: {...values, ...Object.fromEntries(rivals), ...changed}};
+}
+
+/**
+ * Proposes the values that a user has edited.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {Values} values
+ * @param {Values} changed
+ */
+export function edit(page, seen, values, changed) {
+  const {path, fields} = seen.place;
+  return propose(page, seen, put(fields, values, changed), {
+    title: `Change ${places.title(path)}`, action: 'Save', message: `Set ${Object.keys(changed).join(', ')} of ${path}`,
+  });
+}
+
+/**
+ * Proposes the value that a field had in an earlier state; of a oneof, all fields.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {Values} values the fields in the newest state that the user has seen
+ * @param {Field} field
+ * @param {Values} earlier
+ */
+export function putBack(page, seen, values, field, earlier) {
+  const {path, fields} = seen.place;
+  const together = field.oneof ? fields.filter((one) => one.oneof === field.oneof) : [field];
+  return propose(page, seen, put(fields, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]]))), {
+    title: `Put ${field.name} back`, action: 'Put back', message: `Put ${field.name} of ${path} back`,
+  });
+}
+
+/**
+ * Proposes an earlier state of a place with everything below it.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {string} rev
+ * @param {string} title
+ */
+export const restore = (page, {place: {path}, head}, rev, title) => page.propose({
+  title, action: 'Put back', message: `Restore ${path}`, sides: SIDES,
+  request: () => ({url: withQuery('/v1/restore', {path, rev, base: head})}),
 });
 
-export const remove = (page, path) => page.propose({
-  title: `Remove ${places.title(path)}`, action: 'Remove', message: short(`Remove ${places.title(path)}`),
-  request: async () => ({method: 'POST', url: '/v1/commits', body: {base: await newest(), edits: [{op: 'remove', path}]}}),
+/**
+ * @param {Page} page
+ * @param {Seen} seen
+ */
+export const remove = (page, seen) => propose(page, seen, {op: 'remove'}, {
+  title: `Remove ${places.title(seen.place.path)}`, action: 'Remove', message: `Remove ${seen.place.path}`,
 });
 
-export const add = (page, path, values) => page.propose({
-  title: `Add to ${places.title(path)}`, action: 'Add', message: short(`Add to ${places.title(path)}`),
-  request: () => ({method: 'POST', url: places.api(path), body: values}),
-});
-
-/** Returns a merge patch that turns one value into another one. A patch would keep what a map or message lacks. */
-function replacing(from, to) {
-  const isObject = (value) => value && typeof value === 'object' && !Array.isArray(value);
-  if (!isObject(from) || !isObject(to)) return to;
-  const gone = Object.keys(from).filter((key) => !(key in to)).map((key) => [key, null]);
-  return Object.fromEntries([...gone, ...Object.entries(to).map(([key, value]) => [key, replacing(from[key], value)])]);
+/**
+ * Proposes a new child of a container.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {Values} value
+ */
+export function add(page, seen, value) {
+  const {path, fields} = seen.place;
+  const key = fields.filter((field) => field.key).map(({name}) => value[name]).join(',');
+  return propose(page, seen, {op: 'add', value}, {
+    title: `Add to ${places.title(path)}`, action: 'Add', message: `Add ${key && `${key} `}to ${path}`,
+  });
 }

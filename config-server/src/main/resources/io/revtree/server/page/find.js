@@ -1,6 +1,6 @@
 // Searches: by key, by pattern and by value.
 import {html, nothing} from './lit/lit-html.js';
-import {get, query, withQuery} from './api.js';
+import {get} from './api.js';
 import {commitAt, state} from './heading.js';
 import * as places from './places.js';
 import {text} from './values.js';
@@ -8,7 +8,8 @@ import {text} from './values.js';
 const FIELDS = 5;
 const BEGINNINGS = 20;
 
-export async function findView(page, url) {
+/** @type {ViewLoader} */
+export async function findView(_page, url) {
   const given = url.searchParams.get('text') ?? '';
   const words = given.split(/\s+/).filter(Boolean);
   const where = words.filter((word) => word.includes('='));
@@ -17,8 +18,9 @@ export async function findView(page, url) {
   const after = url.searchParams.get('after') ?? '';
   const isKey = place && !place.startsWith('/');
   const key = place.replace(/\*+$/, '');
+  /** @type {[Items<FoundItem>, (Items<FoundItem> & {path: string})[], Commit | null]} */
   const [found, lists, commit] = await Promise.all([
-    get(`/v1/find${query({pattern: isKey ? `/**/${places.segment(key)}` : place || '/**', where, at, after})}`),
+    get('/v1/find', {pattern: isKey ? `/**/${places.segment(key)}` : place || '/**', where, at, after}),
     isKey && !where.length && !after ? listsWith(key, at) : [],
     commitAt(at),
   ]);
@@ -30,12 +32,12 @@ export async function findView(page, url) {
   return {
     title: 'Search',
     content: html`<div class="head"><h1 tabindex="-1">${items.length ? html`Found ${found.next || longer.length ? 'more than ' : ''}${items.length}` : html`Nothing found for <bdi>${given}</bdi>`}</h1></div>
-      ${at ? html`<p class="note">${state('In the state', at, commit)} <a href=${`/find${query({text: given})}`}>Search the newest one</a></p>` : nothing}
+      ${at ? html`<p class="note">${state('In the state', at, commit)} <a href=${places.link('/find', {text: given})}>Search the newest one</a></p>` : nothing}
       ${items.length ? html`<div class="panel"><table class="rows found"><tbody>${items.map((item) => html`<tr>
-        <th scope="row"><a class="item" href=${places.href(item.path, at)}><bdi>${places.name(item.path)}</bdi></a></th>
+        <th scope="row"><a class="item" href=${places.href(item.path, at)}><bdi>${item.path}</bdi></a></th>
         <td>${summary(item, wanted)}</td></tr>`)}</tbody></table></div>` : nothing}
       ${longer.map((list) => html`<p class="pager"><a class="button" href=${places.href(list.path, at, {key})}>All in ${places.title(list.path)} that begin with “${key}”</a></p>`)}
-      ${found.next ? html`<p class="pager"><a class="button" href=${`/find${query({text: given, at, after: found.items.at(-1).path})}`}>More</a></p>` : nothing}
+      ${found.next ? html`<p class="pager"><a class="button" href=${places.link('/find', {text: given, at, after: found.items.at(-1)?.path})}>More</a></p>` : nothing}
       <dl class="hints"><div><dt><code>onu-07</code></dt><dd>keys that begin like this</dd></div>
         <div><dt><code>/devices/*</code></dt><dd>all devices</dd></div>
         <div><dt><code>/devices/* vlan=7</code></dt><dd>those with this value</dd></div>
@@ -43,17 +45,27 @@ export async function findView(page, url) {
   };
 }
 
-/** Returns the first children with the beginning of a key, for each container at the top of the tree. */
+/**
+ * Returns the first children with the beginning of a key, for each container at the top of the tree.
+ * @param {string} key
+ * @param {string} at
+ */
 async function listsWith(key, at) {
-  const top = await get(`/v1/schema${query({path: '/', at})}`);
+  /** @type {Place} */
+  const top = await get('/v1/schema', {path: '/', at});
   return Promise.all(top.children.filter((child) => child.container && child.count).map(async ({name}) => {
     const path = `/${name}`;
-    const {items, next} = await get(withQuery(places.api(path, at), {limit: BEGINNINGS, begins: key}));
+    /** @type {Items<ChildItem>} */
+    const {items, next} = await get('/v1/tree', {path, at, limit: BEGINNINGS, begins: key});
     return {path, next, items: items.map((item) => ({path: places.child(path, item.key), value: item.value}))};
   }));
 }
 
-/** Shows a few values of a node, first those that were searched for. */
+/**
+ * Shows a few values of a node, first those that were searched for.
+ * @param {FoundItem} item
+ * @param {string[]} wanted
+ */
 function summary(item, wanted) {
   const key = places.title(item.path);
   const plain = Object.keys(item.value).filter((name) => wanted.includes(name) || (typeof item.value[name] !== 'object' && text(item.value[name]) !== key));

@@ -1,97 +1,143 @@
 // Forms for the fields of a node, by their types.
 import {html, nothing} from './lit/lit-html.js';
-import {Problem} from './api.js';
-import {text} from './values.js';
+import {asProblem, Problem} from './api.js';
+import {element, elements, report, submitted} from './dom.js';
+import {toJson, TypedJson} from './json.js';
 
-const isJson = (field) => field.repeated || ['map', 'message'].includes(field.type);
+/** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} Control */
 
-/** Returns the control of a field. Its name does not lead there: the controls of a form have a length of their own. */
-const control = (fields, field) => document.getElementById(`field-${fields.indexOf(field)}`);
+/** @param {Field} field */
+const typeOf = (field) => field.wraps ?? field.type;
 
-/** Shows a form with fields and their values; calls submit with the values when the user has finished. */
-export function form(fields, values, action, cancel, submit) {
+/** @param {Field} field */
+const isJson = (field) => field.repeated || ['map', 'message'].includes(typeOf(field));
+
+/** Returns the controls of the form that is shown, in the order of its fields. */
+export const controls = () => /** @type {Control[]} */ (elements('form.fields [data-given]'));
+
+/**
+ * Returns whether the user has changed the text of a control. A browser changes line breaks by itself.
+ * @param {Control} control
+ */
+export const isChanged = (control) => control.value !== control.dataset.given?.replace(/\r\n?/g, '\n');
+
+/**
+ * Shows a form with fields and their values.
+ * @param {Page} page
+ * @param {Field[]} fields
+ * @param {Values} values
+ * @param {string} back the URL that Cancel leads to
+ * @param {(changed: Values) => Promise<string | null>} submit gets the fields that the user has changed, and returns the URL
+ *     to go on with, or null to stay in the form
+ */
+export function form(page, fields, values, back, submit) {
+  /** @param {Event} event */
   const send = async (event) => {
-    event.preventDefault();
-    const output = document.querySelector('form.fields output');
-    output.textContent = '';
+    const shown = submitted(event);
+    showProblem(shown, null);
     try {
-      await submit(valuesOf(fields, values));
+      const next = await submit(changedValues(fields));
+      if (next) await page.go(next, {discards: true});
     } catch (problem) {
-      if (!(problem instanceof Problem || problem instanceof InvalidValue)) throw problem;
-      output.textContent = problem.message;
+      showProblem(shown, asProblem(problem));
     }
   };
-  return html`<form class="fields panel" @submit=${send} @input=${(event) => emptyRivals(fields, event.target)}><table class="fields"><tbody>
-    ${fields.map((field, i) => html`<tr><th scope="row"><label for="field-${i}">${field.name}</label></th><td>${input(field, values[field.name], `field-${i}`)}</td></tr>`)}
+  /** @param {Event & {target: Control, currentTarget: HTMLFormElement}} event */
+  const edited = ({target, currentTarget}) => {
+    showProblem(currentTarget, null);
+    emptyRivals(fields, target);
+  };
+  return html`<form class="fields panel" @submit=${send} @input=${edited}><table class="fields"><tbody>
+    ${fields.map((field, i) => html`<tr><th scope="row"><label for="field-${i}">${field.name}</label>${field.key ? html` <small>key</small>` : nothing}</th>
+      <td>${input(field, values[field.name], `field-${i}`)}</td></tr>`)}
   </tbody></table>
-  <p class="pager"><button class="main">${action}</button> <button type="button" @click=${cancel}>Cancel</button> <output role="alert"></output></p></form>`;
-}
-
-class InvalidValue extends Error {}
-
-/** Empties the other fields of a oneof, of which only one can be set. */
-function emptyRivals(fields, edited) {
-  const {oneof} = fields.find((field) => field.name === edited.name) ?? {};
-  if (!oneof || !edited.value) return;
-  fields.filter((field) => field.oneof === oneof && field.name !== edited.name)
-    .forEach((field) => { control(fields, field).value = ''; });
-}
-
-/** Returns a value as the text that is edited. */
-const textOf = (field, value) => (isJson(field) && value !== undefined ? JSON.stringify(value, null, 2) : text(value));
-
-function input(field, value, id) {
-  const given = textOf(field, value);
-  if (isJson(field)) {
-    return html`<textarea id=${id} name=${field.name} spellcheck="false" placeholder=${field.type === 'map' ? '{"key": "value"}' : field.repeated ? '["value"]' : '{}'}
-      .value=${given}></textarea>`;
-  }
-  if (field.type === 'enum' || field.type === 'bool') {
-    const known = field.type === 'bool' ? ['false', 'true'] : field.values;
-    const options = given && !known.includes(given) ? [...known, given] : known;
-    return html`<select id=${id} name=${field.name}><option value="">not set</option>${options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}</select>`;
-  }
-  if (field.type === 'text' && !field.key) {
-    return html`<textarea id=${id} name=${field.name} class="line" rows="1" .value=${given} dir="auto" autocomplete="off" @keydown=${submitLine}></textarea>`;
-  }
-  return html`<input id=${id} name=${field.name} .value=${given} ?required=${field.key} dir="auto" autocomplete="off" inputmode=${field.type === 'number' ? 'decimal' : nothing}
-    placeholder=${field.type === 'time' ? '2026-01-31T12:00:00Z or 10s' : nothing}>`;
-}
-
-/** Lets Enter finish the form, as in other fields, while a text has one line. Shift and Enter begin a second one. */
-function submitLine(event) {
-  if (event.key !== 'Enter' || event.shiftKey || event.isComposing || event.target.value.includes('\n')) return;
-  event.preventDefault();
-  document.querySelector('form.fields .main').click();
+  <p class="pager"><button class="main">See the change</button> <button type="button" @click=${() => page.go(back, {discards: true})}>Cancel</button>
+    <output id="field-problem" role="alert"></output></p></form>`;
 }
 
 /**
- * Returns the values in a form as JSON for the server; fields that are empty are left out. A field that still has its text
- * keeps its value: a browser changes line breaks.
+ * Shows a problem and marks its field; null clears both.
+ * @param {HTMLFormElement} shown
+ * @param {Problem | null} problem
  */
-function valuesOf(fields, before) {
-  const values = {};
-  for (const field of fields) {
-    const given = control(fields, field).value;
-    if (given === '') continue;
-    if (given === textOf(field, before[field.name]).replace(/\r\n?/g, '\n')) {
-      values[field.name] = before[field.name];
-    } else if (isJson(field)) {
-      try {
-        values[field.name] = JSON.parse(given, exactly);
-      } catch (fault) {
-        throw new InvalidValue(`${field.name}: ${fault.message}`);
-      }
+function showProblem(shown, problem) {
+  report(shown, problem?.message ?? '');
+  for (const control of controls()) {
+    if (control.name === problem?.field) {
+      control.setAttribute('aria-invalid', 'true');
+      control.setAttribute('aria-describedby', 'field-problem');
+      control.focus();
     } else {
-      values[field.name] = field.type === 'bool' ? given === 'true' : given;
+      control.removeAttribute('aria-invalid');
+      control.removeAttribute('aria-describedby');
     }
   }
-  return values;
 }
 
-/** Keeps the digits of whole numbers that JavaScript would round. */
-function exactly(key, value, context) {
-  if (!Number.isInteger(value) || Number.isSafeInteger(value)) return value;
-  if (!JSON.rawJSON) throw new Error('put whole numbers of more than 15 digits in quotation marks');
-  return JSON.rawJSON(context.source);
+/**
+ * Empties the other fields of a oneof, of which only one can be set.
+ * @param {Field[]} fields
+ * @param {Control} edited
+ */
+function emptyRivals(fields, edited) {
+  const all = controls();
+  const {oneof} = fields[all.indexOf(edited)];
+  if (!oneof || !edited.value) return;
+  all.filter((control, i) => control !== edited && fields[i].oneof === oneof).forEach((control) => { control.value = ''; });
+}
+
+/**
+ * @param {Field} field
+ * @param {unknown} value
+ * @param {string} id
+ */
+function input(field, value, id) {
+  const type = typeOf(field);
+  const given = value === undefined ? '' : typeof value === 'string' && !isJson(field) ? value : toJson(value, '\n');
+  if (isJson(field)) {
+    return html`<textarea id=${id} name=${field.name} data-given=${given} spellcheck="false" placeholder=${toJson(field.example)} .value=${given}></textarea>`;
+  }
+  if (type === 'enum' || type === 'bool') {
+    const known = field.values ?? ['false', 'true'];
+    const options = given && !known.includes(given) ? [...known, given] : known;
+    return html`<select id=${id} name=${field.name} data-given=${given} ?required=${field.key}><option value="">not set</option>${
+      options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}</select>`;
+  }
+  if (type === 'text' && !field.key) {
+    return html`<textarea id=${id} name=${field.name} data-given=${given} class="line" rows="1" .value=${given} dir="auto" autocomplete="off" @keydown=${submitLine}></textarea>`;
+  }
+  return html`<input id=${id} name=${field.name} data-given=${given} .value=${given} ?required=${field.key} dir="auto" autocomplete="off"
+    inputmode=${type === 'number' ? 'decimal' : nothing} placeholder=${type === 'time' ? field.example : type === 'bytes' ? 'Base64' : nothing}>`;
+}
+
+/**
+ * Lets Enter finish the form, as in other fields, while a text has one line. Shift and Enter begin a second one.
+ * @param {KeyboardEvent & {target: Control}} event
+ */
+function submitLine(event) {
+  if (event.key !== 'Enter' || event.shiftKey || event.isComposing || event.target.value.includes('\n')) return;
+  event.preventDefault();
+  element('form.fields .main')?.click();
+}
+
+/**
+ * Returns the fields that the user has changed, as JSON for the server. A field that was emptied is undefined.
+ * @param {Field[]} fields
+ * @returns {Values}
+ */
+const changedValues = (fields) =>
+  Object.fromEntries(controls().flatMap((control, i) => (isChanged(control) ? [[fields[i].name, valueOf(fields[i], control.value)]] : [])));
+
+/**
+ * Returns the value for a text. A number stays a text, which the server reads with all its digits.
+ * @param {Field} field
+ * @param {string} text
+ */
+function valueOf(field, text) {
+  if (!isJson(field)) return text === '' ? undefined : typeOf(field) === 'bool' ? text === 'true' : text;
+  try {
+    return text.trim() ? new TypedJson(text) : undefined;
+  } catch (fault) {
+    throw new Problem(400, `${field.name}: ${/** @type {Error} */ (fault).message}`, field.name);
+  }
 }

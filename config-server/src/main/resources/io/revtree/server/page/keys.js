@@ -1,5 +1,6 @@
 // Keys: arrows go through the tree once the focus is in the page's content.
 import {html, render} from './lit/lit-html.js';
+import {element, elements} from './dom.js';
 import * as places from './places.js';
 
 const KEYS = [
@@ -16,19 +17,24 @@ const ITEMS = 'main .item, main .log .commit';
 /** True while the user navigates by keyboard. For a mouse user, the arrow keys scroll. */
 let usesKeys = false;
 
+/** @param {Page} page */
 export function listenToKeys(page) {
   document.addEventListener('pointerdown', () => { usesKeys = false; });
   document.addEventListener('keydown', (event) => {
     usesKeys ||= ['Tab', 'Enter', '/'].includes(event.key);
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, textarea, select, dialog')) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || (event.target instanceof Element && event.target.closest('input, textarea, select, dialog'))) return;
     if (press(page, event.key)) event.preventDefault();
   });
 }
 
-/** Acts on a key; returns whether it means something. */
+/**
+ * Acts on a key; returns whether it means something.
+ * @param {Page} page
+ * @param {string} key
+ */
 function press(page, key) {
   if (key === '/') {
-    document.querySelector('input[type=search]')?.select();
+    /** @type {HTMLInputElement | null} */ (element('input[type=search]'))?.select();
     return true;
   }
   if (key === '?') {
@@ -36,14 +42,14 @@ function press(page, key) {
     return true;
   }
   const focused = document.activeElement;
-  if (!usesKeys || !focused.matches(`main h1, ${ITEMS}`)) return false;
-  const items = [...document.querySelectorAll(ITEMS)];
+  if (!usesKeys || !(focused instanceof HTMLElement) || !focused.matches(`main h1, ${ITEMS}`)) return false;
+  const items = elements(ITEMS);
   const index = items.indexOf(focused);
+  const url = new URL(location.href);
   if (key === 'ArrowDown' && index + 1 < items.length) items[index + 1].focus();
   else if (key === 'ArrowUp' && index > 0) items[index - 1].focus();
   else if (key === 'ArrowRight' && index >= 0) focused.click();
-  else if (key === 'ArrowLeft' && location.pathname.startsWith('/tree')) {
-    const url = new URL(location.href);
+  else if (key === 'ArrowLeft' && places.route(url).startsWith('/tree')) {
     page.go(places.href(places.above(places.placeOf(url)), url.searchParams.get('at')));
   } else return false;
   return true;

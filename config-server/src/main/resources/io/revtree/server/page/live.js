@@ -1,4 +1,5 @@
 // Live changes: one stream of events for the places that the page shows.
+import {ROOT, withQuery} from './api.js';
 
 const QUIET_MILLIS = 150;
 const PATIENCE_MILLIS = 3000;
@@ -7,14 +8,18 @@ const RETRY_MILLIS = 2000;
 /**
  * Returns a watch that calls changed when commits have changed what is watched, and again later if it returns false. It
  * calls stateChanged when its own state has changed: off, on or away.
+ * @param {() => boolean} changed
+ * @param {() => void} stateChanged
  */
 export function live(changed, stateChanged) {
+  /** @type {EventSource | null} */
   let stream = null;
   let pattern = '';
   let timer = 0;
   let outage = 0;
   const watch = {state: 'off', watch: watchOther};
 
+  /** @param {'on' | 'away'} state */
   function set(state) {
     clearTimeout(outage);
     if (watch.state === state) return;
@@ -43,9 +48,10 @@ export function live(changed, stateChanged) {
     }, QUIET_MILLIS);
   }
 
+  /** @param {string} [from] */
   function open(from) {
-    stream = new EventSource(`/v1/watch?pattern=${encodeURIComponent(pattern)}${from ? `&from=${from}` : ''}`);
-    ['commit', 'skipped', 'state'].forEach((kind) => stream.addEventListener(kind, update));
+    stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from}));
+    for (const kind of ['commit', 'skipped', 'state']) stream.addEventListener(kind, update);
     stream.onopen = () => set('on');
     stream.onerror = () => {
       if (watch.state === 'on') connecting();
@@ -63,7 +69,11 @@ export function live(changed, stateChanged) {
     update();
   }
 
-  /** Watches another pattern from a commit on; an empty one ends the watch. */
+  /**
+   * Watches another pattern from a commit on; an empty one ends the watch.
+   * @param {string} next
+   * @param {string} [from]
+   */
   function watchOther(next, from) {
     if (next === pattern && (stream || !next)) return;
     pattern = next;

@@ -1,110 +1,141 @@
 // Shows a change before it is made, asks for a message, and decides conflicts.
 import {html, nothing, render} from './lit/lit-html.js';
-import {Problem, send, withQuery} from './api.js';
-import * as places from './places.js';
-import {changes, shown} from './values.js';
+import {asProblem, newest, Problem, send, withQuery} from './api.js';
+import {choices, pathsOf} from './conflicts.js';
+import {element, entered, submitted} from './dom.js';
+import {changes} from './values.js';
 
 const OVERTAKEN = 'Somebody changed this in the meantime. Above is what would change now.';
+const MESSAGE_MAX = 200;
+const TRIES = 3;
 
 /**
- * Proposes a change: {title, action, request, message, sides}, where request returns the {method, url, body} that makes
- * the change in the newest state, and sides names the two sides of a merge. Only a change that the user has seen is
- * committed: if others change it meanwhile, the user sees the new change and decides again. Resolves to the commit, or to null
- * if the user does not want it.
+ * A change as it is shown.
+ * @typedef {object} Plan
+ * @property {Write} request the request with the choices. They are bound to the commit that was the newest one, so they replace
+ *     no value that the user has not seen
+ * @property {Conflict[]} conflicts all conflicts, also those that are decided
+ * @property {Preview | null} result the change; null while a conflict is not decided
+ */
+
+/** @type {(request: Write, more: Query) => Write} */
+const extended = ({url, body}, more) => ({url: withQuery(url, more), body});
+
+/** @type {(request: Write, more: Query) => Promise<Preview>} */
+const post = ({url, body}, more) => send('POST', withQuery(url, more), {body});
+
+/**
+ * Requests two previews: one with all conflicts, one with the choices.
+ * @param {Proposal} change
+ * @param {Map<string, Side>} chosen
+ * @returns {Promise<Plan>}
+ */
+async function planOf(change, chosen, tries = TRIES) {
+  const onto = await newest();
+  const undecided = extended(await change.request(onto), {onto});
+  const open = await post(undecided, {dry_run: 'true'});
+  const paths = pathsOf(open.conflicts);
+  // A choice also holds for the nodes below its path, so none is sent before each node has its own.
+  if (!paths.every((path) => chosen.has(path))) return {request: undecided, conflicts: open.conflicts, result: null};
+  const request = extended(undecided, {take: paths.map((path) => `${chosen.get(path)}:${path}`)});
+  const result = paths.length ? await post(request, {dry_run: 'true'}) : open;
+  if (!result.conflicts.length) return {request, conflicts: open.conflicts, result};
+  // Conflicts that are left come from a commit after onto.
+  if (tries > 1) return planOf(change, chosen, tries - 1);
+  throw new Problem(409, `Others keep changing ${result.conflicts[0].path}. Cancel, and try again later.`);
+}
+
+/**
+ * Proposes a change. Only a change that the user has seen is committed: if others alter it meanwhile, the user sees the new
+ * change and decides again. Resolves to the commit, or to null if the user does not want it.
+ * @param {Page} page
+ * @param {Proposal} change
+ * @returns {Promise<Changes | null>}
  */
 export async function proposal(page, change) {
-  const takes = new Map();
+  /** @type {Map<string, Side>} */
+  const chosen = new Map();
+  let planned = await planOf(change, chosen);
   let plans = 0;
-  let planned;
   let waiting = 0;
-  let fault;
+  let fault = '';
+  /** @type {Changes | null} */
   let made = null;
 
-  const ask = async ({method, url, body}, more) => (await send(method, withQuery(url, more), {body})).json;
-
-  /** Requests two previews: one with all conflicts, one with the choices so far. Outdated answers are ignored. */
+  /** Plans the change again. Outdated answers are ignored. */
   const plan = async () => {
     const mine = ++plans;
-    const take = [...takes].map(([path, side]) => `${side}:${path}`);
-    const request = await change.request();
-    const open = await ask(request, {dry_run: 'true'});
-    const result = take.length ? await ask(request, {dry_run: 'true', take}) : open;
-    if (mine === plans) planned = {request, take, result, conflicts: groupByPath(open.conflicts)};
+    const next = await planOf(change, new Map(chosen));
+    if (mine === plans) planned = next;
   };
-  await plan();
 
   const dialog = document.createElement('dialog');
   dialog.setAttribute('aria-labelledby', 'proposal-title');
   document.body.append(dialog);
   const draw = () => render(view(), dialog);
 
+  /** @param {() => Promise<string | void>} work resolves to a text if the user must look again */
   const attempt = async (work) => {
     waiting++;
     try {
-      fault = await work();
+      fault = (await work()) ?? '';
     } catch (problem) {
-      if (!(problem instanceof Problem)) throw problem;
-      fault = problem.message;
+      fault = asProblem(problem).message;
     }
     waiting--;
     draw();
   };
-  const decide = (path, side) => attempt(() => {
-    takes.set(path, side);
+  /** @type {(path: string, side: Side) => void} */
+  const choose = (path, side) => attempt(() => {
+    chosen.set(path, side);
     return plan();
   });
-  /** Commits the previewed change. Returns the problem if the preview is outdated. */
+  /**
+   * Commits the previewed change, unless the preview is outdated.
+   * @param {string} message
+   */
   const commit = async (message) => {
-    const seen = () => dialog.querySelector('.plan').textContent;
+    const seen = () => element('.plan', dialog)?.textContent;
     const before = seen();
-    const {request, take} = planned;
+    const {request} = planned;
     await plan();
     draw();
     if (seen() !== before) return OVERTAKEN;
     try {
-      made = await ask(request, {message, take});
+      made = await post(request, {message});
     } catch (problem) {
-      if (problem.status !== 409) throw problem;
+      if (asProblem(problem).status !== 409) throw problem;
       await plan();
       return OVERTAKEN;
     }
-    dialog.close();
-    return undefined;
+    return dialog.close();
   };
+  /** @param {Event} event */
   const submit = (event) => {
-    event.preventDefault();
-    if (!waiting) attempt(() => commit(event.target.message.value.trim()));
+    const message = entered(submitted(event), 'message');
+    if (!waiting) attempt(() => commit(message));
   };
-
-  const [ours, theirs] = change.sides ?? ['what is there', 'what was before'];
-  const choice = ([path, fields]) => html`<li><div class="place"><bdi>${places.name(path)}</bdi></div>
-    <table class="pairs"><thead><tr><th>Field</th>${[['ours', ours], ['theirs', theirs]].map(([side, name]) => html`<th><label>
-        <input type="radio" name=${`side ${path}`} .checked=${takes.get(path) === side} @change=${() => decide(path, side)}> ${side === 'ours' ? 'Keep' : 'Take'} ${name}</label></th>`)}</tr></thead>
-      <tbody>${fields.map((one) => {
-        const value = (side) => (one.field ? shown(one[side]?.[one.field.split('.')[0]]) : one[side] ? 'stays' : 'is removed');
-        return html`<tr><th scope="row">${one.field ?? 'everything'}</th><td>${value('ours')}</td><td>${value('theirs')}</td></tr>`;
-      })}</tbody></table></li>`;
 
   const view = () => {
     const {result, conflicts} = planned;
     return html`<form @submit=${submit}>
     <h1 id="proposal-title">${change.title}</h1>
     <div class="plan">
-    ${conflicts.size ? html`<h2>Both sides changed this. Which values are right?</h2><ol class="changes">${[...conflicts].map(choice)}</ol><h2>The change</h2>` : nothing}
-    ${result.conflicts.length ? html`<p class="empty panel">Choose above, and see it here.</p>` : changes(result.changes, result.change_count, false)}
+    ${conflicts.length ? html`${choices(conflicts, change.sides, chosen, choose)}<h2>The change</h2>` : nothing}
+    ${result ? changes(result.changes, result.change_count, false) : html`<p class="empty panel">Choose above, and see it here.</p>`}
     </div>
     <div class="decision">
-    <label>Why? <input name="message" value=${change.message} maxlength="2000" autocomplete="off"></label>
+    <label>Why? <input name="message" value=${change.message.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX)} maxlength="2000" autocomplete="off"></label>
     ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
     <footer><span>The commit will be by <b>${page.caller.name}</b>.</span>
       <button type="button" @click=${() => dialog.close()}>Cancel</button>
-      <button class="main" ?disabled=${result.conflicts.length > 0 || result.change_count === 0}>${change.action}</button></footer></div>
+      <button class="main" ?disabled=${!result?.change_count}>${change.action}</button></footer></div>
   </form>`;
   };
 
   draw();
   dialog.showModal();
-  const message = dialog.querySelector('[name=message]');
+  const message = /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
   message.focus({preventScroll: true});
   message.select();
   await new Promise((resolve) => {
@@ -113,16 +144,10 @@ export async function proposal(page, change) {
   dialog.remove();
   if (made) {
     // The focus has returned to the button, which means the opposite as soon as a live change or this reload is drawn.
-    const focusHeading = () => document.querySelector('main h1')?.focus({preventScroll: true});
+    const focusHeading = () => element('main h1')?.focus({preventScroll: true});
     focusHeading();
     await page.again();
     focusHeading();
   }
   return made;
-}
-
-function groupByPath(conflicts) {
-  const groups = new Map();
-  conflicts.forEach((one) => groups.set(one.path, [...(groups.get(one.path) ?? []), one]));
-  return groups;
 }

@@ -1,52 +1,68 @@
 // Branches and tags.
 import {html, nothing} from './lit/lit-html.js';
-import {get, Problem, query, send} from './api.js';
+import {asProblem, get, Problem, send, withQuery} from './api.js';
+import {entered, report, submitted} from './dom.js';
 import * as places from './places.js';
 import {commitLink} from './values.js';
 
+/** @typedef {'branches' | 'tags'} Kind */
+
+/**
+ * Changes a branch or tag under a condition, and shows the list again.
+ * @param {Page} page
+ * @param {{method: string, kind: Kind, name: string, conditions: Record<string, string>}} request
+ * @param {string} otherwise the text for the user if the condition does not hold
+ */
+async function write(page, {method, kind, name, conditions}, otherwise) {
+  try {
+    await send(method, withQuery(`/v1/${kind}`, {name}), {conditions});
+  } catch (problem) {
+    throw asProblem(problem).status === 412 ? new Problem(412, otherwise) : problem;
+  } finally {
+    await page.again();
+  }
+}
+
+/** @type {ViewLoader} */
 export async function refsView(page) {
+  /** @type {Record<string, Commit>[]} */
   const [branches, tags] = await Promise.all([get('/v1/branches'), get('/v1/tags')]);
   const {branch} = page.caller;
-  const create = (kind) => async (event) => {
-    event.preventDefault();
-    const form = event.target;
-    const output = form.querySelector('output');
+  /** @type {(kind: Kind, one: string) => (event: Event) => Promise<void>} */
+  const create = (kind, one) => async (event) => {
+    const form = submitted(event);
+    const name = entered(form, 'ref');
     try {
-      const name = form.elements.ref.value.trim();
-      // The server would move a tag, and nothing else may lead to its commit.
-      if (kind === 'tags' && Object.hasOwn(await get('/v1/tags'), name)) {
-        throw new Problem(409, {detail: `There is a tag ${name} already; choose another name, or delete it first.`});
-      }
-      await send('PUT', `/v1/${kind}${query({name})}`);
+      // Without the condition, the server would move a tag, and nothing else may lead to its commit.
+      await write(page, {method: 'PUT', kind, name, conditions: {'If-None-Match': '*'}},
+        `There is a ${one} ${name} already; choose another name, or delete it first.`);
       form.reset();
-      output.textContent = '';
-      await page.again();
+      report(form, '');
     } catch (problem) {
-      if (!(problem instanceof Problem)) throw problem;
-      output.textContent = problem.message;
+      report(form, asProblem(problem).message);
     }
   };
-  const remove = (kind, name) => async () => {
+  /** @type {(kind: Kind, name: string, commit: Commit) => () => Promise<void>} */
+  const remove = (kind, name, commit) => page.action(async () => {
     if (!confirm(`Delete ${name}? The commits that nothing else leads to are dropped later.`)) return;
-    try {
-      await send('DELETE', `/v1/${kind}${query({name})}`);
-      await page.again();
-    } catch (problem) {
-      page.tell(problem);
-    }
-  };
-  const merge = (name, commit) => html`<button class="small" aria-label="Merge into ${branch}: ${name}" @click=${() => page.propose({
+    await write(page, {method: 'DELETE', kind, name, conditions: {'If-Match': `"${commit.id}"`}},
+      `${name} was not deleted, because somebody changed it in the meantime. The list shows it as it is now.`);
+  });
+  /** @param {string} name */
+  const merge = (name) => html`<button class="small" aria-label="Merge into ${branch}: ${name}" @click=${page.action(() => page.propose({
     title: `Merge ${name} into ${branch}`, action: 'Merge', message: `Merge ${name}`, sides: [branch, name],
-    request: () => ({method: 'POST', url: `/v1/merge${query({rev: commit.id})}`}),
-  })}>Merge into ${branch}</button>`;
+    // Commits on other branches do not update this list.
+    request: async () => ({url: withQuery('/v1/merge', {rev: (await get('/v1/branches', {name})).id})}),
+  }))}>Merge into ${branch}</button>`;
+  /** @type {(kind: Kind, one: string, all: Record<string, Commit>, merges: boolean) => unknown} */
   const list = (kind, one, all, merges) => html`<div class="panel">
       ${Object.entries(all).map(([name, commit]) => html`<div class="ref"><a class="item" href=${places.href('/', name === branch && merges ? '' : name)}><bdi>${name}</bdi></a>
         ${commitLink(commit)}
-        ${name === branch && merges ? nothing : html`<span class="do"><a class="button small" href=${`/compare${query({from: merges ? branch : name, to: merges ? name : branch})}`}>Compare with ${branch}</a>
-          ${merges && page.canWrite() ? merge(name, commit) : nothing}
-          ${page.canWrite() ? html`<button class="small" aria-label="Delete ${name}" @click=${remove(kind, name)}>Delete</button>` : nothing}</span>`}</div>`)}
+        ${name === branch && merges ? nothing : html`<span class="do"><a class="button small" href=${places.link('/compare', merges ? {from: branch, to: name, merge_base: '1'} : {from: name, to: branch})}>Compare with ${branch}</a>
+          ${merges && page.canWrite() ? merge(name) : nothing}
+          ${page.canWrite() ? html`<button class="small" aria-label="Delete ${name}" @click=${remove(kind, name, commit)}>Delete</button>` : nothing}</span>`}</div>`)}
       ${Object.keys(all).length ? nothing : html`<p class="empty">There are no ${kind}.</p>`}</div>
-    ${page.canWrite() ? html`<form class="pager" @submit=${create(kind)}><label>New ${one} <input name="ref" required autocomplete="off"></label>
+    ${page.canWrite() ? html`<form class="pager" @submit=${create(kind, one)}><label>New ${one} <input name="ref" required autocomplete="off"></label>
       <button>Create at the newest commit</button> <output role="alert"></output></form>` : nothing}`;
   return {
     title: 'Branches and tags',

@@ -1,0 +1,38 @@
+// Access to the elements of the page, with their types.
+
+/**
+ * Returns the first element of a selector.
+ * @param {string} selector
+ * @param {ParentNode} within
+ * @returns {HTMLElement | null}
+ */
+export const element = (selector, within = document) => within.querySelector(selector);
+
+/**
+ * @param {string} selector
+ * @returns {HTMLElement[]}
+ */
+export const elements = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+
+/**
+ * Takes over the submission of a form, and returns the form.
+ * @param {Event} event
+ */
+export function submitted(event) {
+  event.preventDefault();
+  return /** @type {HTMLFormElement} */ (event.target);
+}
+
+/**
+ * Returns the text of an input, without blanks around it.
+ * @param {HTMLFormElement} form
+ * @param {string} name
+ */
+export const entered = (form, name) => String(new FormData(form).get(name)).trim();
+
+/**
+ * Shows a text in the output of a form.
+ * @param {HTMLFormElement} form
+ * @param {string} text
+ */
+export const report = (form, text) => element('output', form)?.replaceChildren(text);

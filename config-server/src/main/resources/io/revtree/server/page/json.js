@@ -1,0 +1,33 @@
+// JSON that reaches the server as it was read or typed. JSON.parse rounds large integers and drops a member that stands
+// twice, and JSON.stringify drops the sign of zero.
+
+/** JSON that the user has typed. It is sent as it is, so that the server reads every digit. */
+export class TypedJson {
+  /**
+   * @param {string} text
+   * @throws {SyntaxError} if the text is not one JSON value
+   */
+  constructor(text) {
+    JSON.parse(text);
+    this.text = text;
+  }
+}
+
+/**
+ * Returns the JSON of a value. Members that are undefined are left out.
+ * @param {unknown} value
+ * @param {string} margin a line break for indented text; empty for one line
+ * @returns {string}
+ */
+export function toJson(value, margin = '') {
+  if (value instanceof TypedJson) return value.text;
+  if (Object.is(value, -0)) return '-0.0';
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  const inner = margin && `${margin}  `;
+  const parts = Array.isArray(value)
+    ? value.map((item) => toJson(item, inner))
+    : Object.entries(value).filter(([, member]) => member !== undefined)
+      .map(([name, member]) => `${JSON.stringify(name)}:${margin && ' '}${toJson(member, inner)}`);
+  const content = parts.length ? `${inner}${parts.join(`,${inner}`)}${margin}` : '';
+  return Array.isArray(value) ? `[${content}]` : `{${content}}`;
+}

@@ -1,0 +1,55 @@
+// Children of a container without keys. Their paths are positions, which move when others add or remove children.
+import {get} from './api.js';
+import {toJson} from './json.js';
+import * as places from './places.js';
+
+/**
+ * Returns the position in a path, and the children of its container in two commits, as texts. Returns null if the path has
+ * no position, or the container has not changed.
+ * @param {Place} place
+ * @param {string} from
+ * @param {string} to
+ */
+async function listChange({path, list}, from, to) {
+  if (!list || from === to) return null;
+  /** @type {Changes} */
+  const {changes} = await get('/v1/diff', {from, to, path: list});
+  const change = changes.find((one) => one.kind === 'LIST' && one.path === list);
+  if (!change) return null;
+  const [position, ...below] = places.segments(path.slice(list.length));
+  const [before, after] = [change.before, change.after].map((owner) => [...owner?.[change.fields[0]] ?? []].map((child) => toJson(child)));
+  return {position: Number(position), below, before, after};
+}
+
+/**
+ * Returns the path and the base commit for a change of a place that the user has seen. A merge takes a container without
+ * keys for one value, so that all changes in it conflict. A child that others have not changed is therefore edited in the
+ * newest state, at the position that it has there.
+ * @param {Seen} seen
+ * @param {string} newest
+ * @returns {Promise<{path: string, base: string}>}
+ */
+export async function follow({place, head}, newest) {
+  const asSeen = {path: place.path, base: head};
+  const change = await listChange(place, head, newest);
+  if (!change) return asSeen;
+  const {position, below, before, after} = change;
+  // Equal children are told apart by their order, which is certain only if none of them came or went.
+  const [from, to] = [before, after].map((children) => children.flatMap((child, i) => (child === before[position] ? [i] : [])));
+  if (!from.length || from.length !== to.length) return asSeen;
+  return {path: [place.list, to[from.indexOf(position)], ...below].join('/'), base: newest};
+}
+
+/**
+ * Returns whether a position may have passed to another child between two commits. The values that it had are then not
+ * those of the child that is there.
+ * @param {Place} place
+ * @param {string} from
+ * @param {string} to
+ */
+export async function hasShifted(place, from, to) {
+  const change = await listChange(place, from, to);
+  if (!change) return false;
+  const {position, before, after} = change;
+  return before[position] !== after[position] && (after.length < before.length || after.includes(before[position]) || before.includes(after[position]));
+}

@@ -1,0 +1,92 @@
+// The answers of the server, as far as the page reads them. openapi.json describes all of them.
+
+/** The own fields of a node, in protobuf's JSON. Only the schema knows their types. */
+type Values = Record<string, any>;
+
+interface Caller {
+  name: string;
+  role: 'read' | 'write' | 'admin';
+  session: boolean;
+  branch: string;
+}
+
+interface Commit {
+  id: string;
+  parents: string[];
+  author: string;
+  message: string;
+  time: string;
+  sequence: number;
+}
+
+interface Change {
+  path: string;
+  kind: 'ADD' | 'REMOVE' | 'UPDATE' | 'LIST';
+  before?: Values;
+  after?: Values;
+  fields: string[];
+}
+
+interface Changes {
+  changes: Change[];
+  change_count: number;
+}
+
+interface Conflict {
+  path: string;
+  field?: string;
+  base?: Values;
+  ours?: Values;
+  theirs?: Values;
+}
+
+/** The answer to a dry run. */
+interface Preview extends Changes {
+  conflicts: Conflict[];
+}
+
+interface Log<Entry = Commit> {
+  commits: Entry[];
+  next?: string;
+}
+
+/** One page of a long answer. */
+interface Items<Item> {
+  items: Item[];
+  next?: string;
+}
+
+interface ChildItem {
+  key: string;
+  value: Values;
+}
+
+interface FoundItem {
+  path: string;
+  value: Values;
+}
+
+type FieldType = 'text' | 'number' | 'bool' | 'enum' | 'bytes' | 'time' | 'message' | 'map';
+
+interface Field {
+  name: string;
+  type: FieldType;
+  wraps?: FieldType;
+  example: unknown;
+  key?: true;
+  access?: 'READ_ONLY' | 'REAL_TIME';
+  oneof?: string;
+  repeated?: true;
+  values?: string[];
+}
+
+/** What the schema says of a path. */
+interface Place {
+  path: string;
+  container: boolean;
+  in_container: boolean;
+  /** The outermost container without keys in which the path names a position. */
+  list?: string;
+  fields: Field[];
+  children: {name: string; container: boolean; count?: number; set?: boolean}[];
+}

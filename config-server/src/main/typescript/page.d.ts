@@ -1,0 +1,64 @@
+// The types that the page's scripts share.
+
+/** The parameters of a URL. */
+type Query = Record<string, string | number | string[] | null | undefined>;
+
+/** Shared context of the views: the user, and functions for navigation. */
+interface Page {
+  readonly caller: Caller;
+  canWrite(): boolean;
+  /** Shows another place. Asks first if a form has input, unless that is to be discarded. */
+  go(url: string, options?: {discards?: boolean}): Promise<void>;
+  /** Shows the same place again, as it is now. */
+  again(): Promise<void>;
+  /** Shows a change before it is made. Resolves to the commit, or to null if there is none. */
+  propose(change: Proposal): Promise<Changes | null>;
+  /** Returns the handler of a button, which shows why an action was not done. */
+  action(run: () => Promise<unknown>): () => Promise<void>;
+}
+
+/** What is shown for a URL. */
+interface View {
+  title: string;
+  content: unknown;
+  /** The places whose changes update the view. */
+  pattern?: string;
+  /** The commit from which they are watched. */
+  commit?: string;
+  isFailure?: boolean;
+}
+
+/** Loads a view, or names another URL to show instead. */
+type ViewLoader = (page: Page, url: URL, isUpdate: boolean) => Promise<View | {instead: string}>;
+
+/** A place of the tree as the user sees it. */
+interface Seen {
+  place: Place;
+  /** The revision that the URL names; empty for the newest state. */
+  at: string;
+  /** The commit of that revision. */
+  commit: Commit | null;
+  /** The id of the newest commit when the place was read. Changes are made from this state. */
+  head: string;
+}
+
+/** A POST that makes a commit. */
+interface Write {
+  url: string;
+  body?: unknown;
+}
+
+/** A change that the user sees before it is made. */
+interface Proposal {
+  title: string;
+  /** The text of the button. */
+  action: string;
+  /** The suggested message of the commit. */
+  message: string;
+  /** The names of the two sides of a conflict: the branch, and this change. */
+  sides: [string, string];
+  /** Returns the request for the id of the newest commit. */
+  request(newest: string): Write | Promise<Write>;
+}
+
+type Side = 'ours' | 'theirs';

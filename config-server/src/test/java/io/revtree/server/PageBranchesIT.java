@@ -1,0 +1,91 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.Commit;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.MergeChoice;
+import io.revtree.examples.access.Device;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Branches on the page: what they change, how they are merged, and what a merge replaced. */
+class PageBranchesIT {
+
+    private final ServedNetwork network = new ServedNetwork();
+
+    @AfterEach
+    void close() {
+        network.close();
+    }
+
+    private Device device() {
+        return network.root.refresh().get("/devices/olt-01", Device.class);
+    }
+
+    private static void set(ConfigBranch branch, String author, int vlan, String model) {
+        branch.with(CommitOptions.standard().author(author))
+                .update(
+                        "/devices/olt-01",
+                        Device.newBuilder()
+                                .setId("olt-01")
+                                .setVlan(vlan)
+                                .setModel(model)
+                                .build());
+    }
+
+    @Test
+    void aMergeShowsTheNewestCommitsOfItsBranch() {
+        ConfigBranch rollout = network.root.branch("rollout", "main");
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go("/branches");
+            set(rollout, "planning", 300, "");
+            browser.find("button", "Merge into main").click();
+            assertThat(browser.find("dialog .plan").getText()).contains("300");
+
+            set(rollout, "planning", 300, "G5");
+            browser.find("dialog button.main").click();
+            browser.find("dialog .problem", "in the meantime");
+            assertThat(device().getVlan()).isEqualTo(7);
+            browser.commit();
+            assertThat(device().getModel()).isEqualTo("G5");
+        }
+    }
+
+    @Test
+    void aBranchThatHasMovedIsNotDeleted() {
+        ConfigBranch rollout = network.root.branch("rollout", "main");
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go("/branches");
+            set(rollout, "planning", 300, "");
+            browser.find("button", "Delete").click();
+            browser.answer(true);
+
+            browser.find(".notice", "rollout was not deleted");
+            browser.find(".ref", "planning");
+            browser.find("button", "Delete").click();
+            browser.answer(true);
+            browser.awaitGone("button[aria-label='Delete rollout']");
+        }
+    }
+
+    @Test
+    void aBranchIsToldApartFromMainBeforeAndAfterItsMerge() {
+        set(network.root.branch("rollout", "main"), "planning", 300, "");
+        set(network.root, "night shift", 78, "");
+        network.root.remove("/devices/olt-02");
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go("/branches");
+            browser.find("main a", "Compare with main").click();
+            assertThat(browser.find(".changes").getText()).contains("300").doesNotContain("78", "olt-02");
+
+            Commit unused = network.root
+                    .with(CommitOptions.standard().author("Carla"))
+                    .merge("rollout", conflict -> MergeChoice.THEIRS);
+            browser.go("/tree/devices/olt-01");
+            assertThat(browser.find("main tr", "vlan").getText())
+                    .contains("planning", "merged by", "Carla", "Put back to 78");
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.examples.access.Device;
+import io.revtree.examples.access.Note;
+import io.revtree.examples.access.Port;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The page makes each change from the state that its user saw, and never overwrites a colleague's commit unasked. */
+class PageConcurrencyIT {
+
+    private static final String DEVICE = "/tree/devices/olt-01";
+
+    private final ServedNetwork network = new ServedNetwork();
+
+    @AfterEach
+    void close() {
+        network.close();
+    }
+
+    private Device device() {
+        return network.root.refresh().get("/devices/olt-01", Device.class);
+    }
+
+    private void colleaguePatches(String path, String patch) {
+        assertThat(network.patch("/v1" + path, patch).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void anEditIsMergedWithCommitsSinceItsFormWasOpened() {
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go(DEVICE + "?edit");
+            browser.fill("labels", "{\"mine\": \"1\"}");
+            browser.fill("vlan", "43");
+            colleaguePatches(DEVICE, "{\"labels\": {\"theirs\": \"2\"}, \"vlan\": 44}");
+            browser.preview();
+
+            assertThat(browser.find("dialog .pairs").getText())
+                    .contains("44", "43")
+                    .doesNotContain("labels");
+            assertThat(browser.find("dialog button.main").isEnabled()).isFalse();
+            browser.find("dialog button", "Cancel").click();
+            assertThat(browser.find("[name=vlan]").getDomProperty("value")).isEqualTo("43");
+
+            browser.preview();
+            browser.find("dialog label", "Take your change").click();
+            browser.find("dialog .before", "44");
+            browser.hold("message=");
+            browser.find("dialog button.main").click();
+            browser.awaitHeld();
+            colleaguePatches(DEVICE, "{\"vlan\": 45}");
+            browser.release();
+            browser.find("dialog .problem", "in the meantime");
+            assertThat(device().getVlan()).as("the choice was about 44").isEqualTo(45);
+
+            browser.commit();
+            assertThat(device().getVlan()).isEqualTo(43);
+            assertThat(device().getLabelsMap()).isEqualTo(Map.of("mine", "1", "theirs", "2"));
+        }
+    }
+
+    @Test
+    void buttonsActOnTheStateThatWasShown() {
+        colleaguePatches(DEVICE, "{\"vlan\": 12, \"vendor\": \"Lumen\"}");
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go(DEVICE + "?at=main~1");
+            colleaguePatches(DEVICE, "{\"vlan\": 13, \"model\": \"G5\"}");
+            browser.find("button[aria-label='Put back vlan']").click();
+            assertThat(browser.find("dialog .pairs").getText()).contains("13", "7");
+            browser.find("dialog button", "Cancel").click();
+
+            browser.find("button", "Make it like this").click();
+            browser.find("dialog label", "Keep the other change").click();
+            browser.commit();
+            assertThat(device())
+                    .extracting(Device::getVlan, Device::getModel, Device::getVendor)
+                    .containsExactly(13, "G5", "");
+
+            browser.go(DEVICE);
+            browser.find("main button", "Remove").click();
+            browser.find("dialog[open]");
+            network.root.add(
+                    "/devices/olt-01/ports", Port.newBuilder().setPortNo(5).build());
+            browser.find("dialog button.main").click();
+            browser.find("dialog .problem", "in the meantime");
+            browser.find("dialog label", "Take your change").click();
+            browser.find("dialog .place", "/devices/olt-01/ports/5");
+            browser.commit();
+            assertThat(network.root.refresh().exists("/devices/olt-01")).isFalse();
+        }
+    }
+
+    @Test
+    void aChildWithoutAKeyIsNotChangedInPlaceOfAnother() {
+        for (String text : List.of("first", "second", "third")) {
+            network.root.add("/notes", Note.newBuilder().setText(text).build());
+        }
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go("/tree/notes/1?edit");
+            browser.fill("text", "edited");
+            network.root.remove("/notes/0");
+            browser.preview();
+            browser.commit();
+            assertThat(notes()).containsExactly("edited", "third");
+            assertThat(browser.address()).isEqualTo("/tree/notes/0");
+
+            browser.find("main button", "Remove").click();
+            browser.find("dialog .before", "edited");
+            network.root.remove("/notes/0");
+            browser.find("dialog button.main").click();
+            browser.find("dialog .problem", "in the meantime");
+            assertThat(browser.find("dialog button.main").isEnabled()).isFalse();
+            assertThat(notes()).containsExactly("third");
+
+            browser.go("/tree/notes/0");
+            assertThat(browser.all("td.do button"))
+                    .as("the earlier value is that of another note")
+                    .isEmpty();
+
+            browser.go("/tree/notes/0?edit");
+            browser.fill("text", "mine");
+            colleaguePatches("/tree/notes/0", "{\"text\": \"theirs\"}");
+            browser.preview();
+            browser.find("dialog label", "Take your change").click();
+            browser.find("dialog .before", "theirs");
+        }
+    }
+
+    private List<String> notes() {
+        return network.root.refresh().list("/notes", Note.class).stream()
+                .map(Note::getText)
+                .toList();
+    }
+}
