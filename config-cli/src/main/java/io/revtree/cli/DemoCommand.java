@@ -21,9 +21,11 @@ import picocli.CommandLine.Spec;
             "The demonstration imports the network into a RocksDB store in a folder, changes it and restores it. A new"
                     + " process then checks the data on the disk. Each command is printed before it runs. The folder of"
                     + " an earlier demonstration is replaced.",
-            "With --page, the network is in memory, and a browser shows it with its history."
+            "With --page, the network is in memory, and a browser shows it with its history. The command also prints tokens of two other users."
         })
 final class DemoCommand implements Callable<Integer> {
+
+    private static final int PORT_MAX = 65_535;
 
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -38,6 +40,12 @@ final class DemoCommand implements Callable<Integer> {
             description = "Show the network in a browser until Ctrl-C, with the changes of several authors.")
     private boolean page;
 
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "With --page: the port to listen at on this machine; by default a free one.")
+    private @Nullable Integer port;
+
     @Parameters(paramLabel = "DIR", arity = "0..1", description = "The folder; by default revtree-demo.")
     private @Nullable Path given;
 
@@ -48,8 +56,14 @@ final class DemoCommand implements Callable<Integer> {
             if (given != null) {
                 throw new ParameterException(spec.commandLine(), "--page writes no files; leave out " + given);
             }
-            new DemoPage(revtree.terminal(), out).show();
+            if (port != null && (port < 0 || port > PORT_MAX)) {
+                throw new ParameterException(spec.commandLine(), "a port is 0 to " + PORT_MAX + ", not " + port);
+            }
+            new DemoPage(revtree.terminal(), out).show(port == null ? 0 : port);
             return 0;
+        }
+        if (port != null) {
+            throw new ParameterException(spec.commandLine(), "--port is the port of the page; add --page");
         }
         Path folder = given == null ? Path.of("revtree-demo") : given;
         DemoFolder files = new DemoFolder(folder);

@@ -6,8 +6,11 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -19,6 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Demo that serves the example network to a browser, with backdated commits by several authors. It is kept in memory, so that
@@ -43,17 +47,30 @@ final class DemoPage {
         this.out = out;
     }
 
-    /** Serves the page until Ctrl-C. */
-    void show() {
+    /**
+     * Serves the page until Ctrl-C.
+     *
+     * @param port the port on this machine; 0 for a free one
+     */
+    void show(int port) {
         System.setProperty(REQUESTS_LEVEL, "warn");
         out.line("# A network of a thousand devices in memory. Ctrl-C ends it, and nothing is left behind.");
         out.flush();
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 KvStore store = KvStores.open("memory:");
-                ConfigRoot root = network(store)) {
-            RevtreeServer server = RevtreeServer.builder(root).start();
+                ConfigRoot root = network(store);
+                TokenFolder folder =
+                        new TokenFolder(Files.createTempDirectory(terminal.temporaryFolder(), "revtree-demo"))) {
+            TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
+            String writer = tokens.add("Ben", Role.WRITE);
+            String reader = tokens.add("Rita", Role.READ);
+            RevtreeServer server =
+                    RevtreeServer.builder(root).port(port).tokens(tokens).start();
             URI page = server.loginUri(new Author().name(terminal));
             out.line(page.toString());
+            out.line("# Other users log in with these tokens, or send them as Authorization: Bearer TOKEN.");
+            out.line("Ben\twrite\t" + writer);
+            out.line("Rita\tread\t" + reader);
             out.flush();
             if (terminal.hasReader()) {
                 DesktopBrowser.open(page, terminal.environment());
@@ -61,6 +78,20 @@ final class DemoPage {
             end.await(server::close);
         } catch (IOException e) {
             throw new CommandFault("the page cannot be shown: " + Text.reason(e), e);
+        }
+    }
+
+    /** A temporary folder for the file of tokens and its lock, which is deleted at the end. */
+    private record TokenFolder(Path path) implements Closeable {
+
+        @Override
+        public void close() throws IOException {
+            try (Stream<Path> files = Files.list(path)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(path);
         }
     }
 

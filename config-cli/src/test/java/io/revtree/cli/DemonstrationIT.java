@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.CookieManager;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,8 +54,19 @@ class DemonstrationIT {
     @Test
     void thePageOfTheDemonstrationLeavesNothingBehind() throws Exception {
         Path empty = Files.createDirectories(folder.resolve("empty"));
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
         Process process = new ProcessBuilder(
-                        JAVA, "-Djava.io.tmpdir=" + empty, "-jar", JAR.toString(), "demo", "--page")
+                        JAVA,
+                        "-Djava.io.tmpdir=" + empty,
+                        "-jar",
+                        JAR.toString(),
+                        "demo",
+                        "--page",
+                        "--port",
+                        String.valueOf(port))
                 .directory(empty.toFile())
                 .redirectError(folder.resolve("err-page").toFile())
                 .start();
@@ -67,6 +80,15 @@ class DemonstrationIT {
             assertThat(get(browser, login)).contains("<title>Revtree</title>");
             assertThat(get(browser, login.resolve("/v1/log?path=/devices/onu-07-11")))
                     .contains("Anna", "planning", "night shift");
+            assertThat(login.getPort()).isEqualTo(port);
+            assertThat(lines.readLine()).startsWith("# ");
+            HttpRequest asBen = HttpRequest.newBuilder(login.resolve("/v1/caller"))
+                    .header("Authorization", "Bearer " + lines.readLine().split("\t", -1)[2])
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .send(asBen, HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("Ben", "write");
             assertEndsOnSignal(process);
             assertThat(folder.resolve("err-page")).isEmptyFile();
             assertThat(empty).isEmptyDirectory();

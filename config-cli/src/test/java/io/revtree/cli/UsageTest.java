@@ -83,6 +83,8 @@ class UsageTest {
         revtree.run("log", "-n", "9999999999999999999").fails(2, "is not a whole number, or it is too large");
         revtree.run("get", "/", "--depth", "1", "--deep").fails(2, "revtree: --depth");
         revtree.run("demo", "here", "--page").fails(2, "--page writes no files; leave out here");
+        revtree.run("demo", "--port", "7380").fails(2, "add --page");
+        revtree.run("demo", "--page", "--port", "70000").fails(2, "a port is 0 to 65535, not 70000");
         revtree.run("set", "/", "name=\uFFFD").fails(2, "LC_ALL=C.UTF-8");
     }
 
