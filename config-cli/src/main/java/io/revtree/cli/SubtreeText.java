@@ -98,10 +98,5 @@ record SubtreeText(JsonSource text, String name) {
         public JsonElement key(JsonObject object, String member) {
             return list.key(object, member);
         }
-
-        @Override
-        public void refuseMemberThatStandsTwice(JsonObject object) {
-            list.refuseMemberThatStandsTwice(object);
-        }
     }
 }

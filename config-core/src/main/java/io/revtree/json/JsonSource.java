@@ -24,7 +24,7 @@ public interface JsonSource {
      * Parses the whole text.
      *
      * @return the value; a scalar whose type depends on its field is an {@link UntypedScalar}
-     * @throws InvalidJsonException if the text does not follow its syntax
+     * @throws InvalidJsonException if the text does not follow its syntax, or an object has a member twice
      */
     JsonElement parse();
 
@@ -66,13 +66,4 @@ public interface JsonSource {
     default boolean definesAnchor(JsonObject object, String name) {
         return false;
     }
-
-    /**
-     * Refuses an object of {@link #parse} that has a member twice, unless the syntax already does. The codec calls it for messages, where
-     * one of the two members would be lost.
-     *
-     * @param object the object
-     * @throws InvalidJsonException if a member stands twice
-     */
-    default void refuseMemberThatStandsTwice(JsonObject object) {}
 }

@@ -12,7 +12,6 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.MalformedJsonException;
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,9 +38,6 @@ final class JsonText implements JsonSource {
 
     private final Map<String, Integer> itemsMax;
 
-    /** Errors for the objects that have a member twice. */
-    private final IdentityHashMap<JsonObject, InvalidJsonException> doubled = new IdentityHashMap<>();
-
     JsonText(String text) {
         this(text, false, "", Map.of());
     }
@@ -58,7 +54,7 @@ final class JsonText implements JsonSource {
         return new JsonText(text, true, name + ", ", itemsMax);
     }
 
-    /** Parses the text. Of a member that stands twice, the last one counts, unless the parser is strict. */
+    /** Parses the text. A member that stands twice is refused. */
     @Override
     public JsonElement parse() {
         JsonReader reader = reader();
@@ -108,11 +104,7 @@ final class JsonText implements JsonSource {
             int size = object.size();
             object.add(name, element(reader, depth + 1));
             if (object.size() == size) {
-                var problem = new InvalidJsonException(line(reader), "\"" + name + "\" stands twice in one object");
-                if (isStrict) {
-                    throw problem;
-                }
-                doubled.putIfAbsent(object, problem);
+                throw new InvalidJsonException(line(reader), "\"" + name + "\" stands twice in one object");
             }
         }
         reader.endObject();
@@ -133,14 +125,6 @@ final class JsonText implements JsonSource {
         }
         reader.endArray();
         return array;
-    }
-
-    @Override
-    public void refuseMemberThatStandsTwice(JsonObject object) {
-        InvalidJsonException problem = doubled.get(object);
-        if (problem != null) {
-            throw problem;
-        }
     }
 
     /** Returns the line in which the value at a place begins. */

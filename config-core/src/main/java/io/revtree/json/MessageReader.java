@@ -59,14 +59,13 @@ final class MessageReader {
             merge(opaque, "the bytes are not those of " + type.getFullName(), message);
         } else if (wellKnown != null) {
             merge(wellKnown.bytes(json), TOO_DEEP, message);
-            refuseMembersThatStandTwice(json);
         } else if (JsonTypes.isAny(type)) {
             merge(any(json).toByteString(), TOO_DEEP, message);
         } else if (JsonTypes.isWrapper(type)) {
             FieldDescriptor value = type.findFieldByName("value");
             message.setField(value, Scalars.value(value, json));
         } else {
-            JsonObject object = members(json);
+            JsonObject object = object(json);
             mergeFields(object, message);
             if (whole) {
                 refuseMissing(object, message);
@@ -96,21 +95,6 @@ final class MessageReader {
             return object;
         }
         throw new UnfitJsonException(json, "stands where an object belongs");
-    }
-
-    /** Returns an object in which no member stands twice. */
-    private JsonObject members(JsonElement json) {
-        JsonObject object = object(json);
-        source.refuseMemberThatStandsTwice(object);
-        return object;
-    }
-
-    private void refuseMembersThatStandTwice(JsonElement freeJson) {
-        if (freeJson instanceof JsonObject) {
-            members(freeJson).asMap().values().forEach(this::refuseMembersThatStandTwice);
-        } else if (freeJson instanceof JsonArray array) {
-            array.forEach(this::refuseMembersThatStandTwice);
-        }
     }
 
     static JsonArray array(JsonElement json) {
@@ -185,7 +169,7 @@ final class MessageReader {
             return;
         }
         if (field.isMapField()) {
-            mergeMap(field, members(json), message);
+            mergeMap(field, object(json), message);
         } else if (field.isRepeated()) {
             for (JsonElement element : array(json)) {
                 try {
@@ -247,7 +231,7 @@ final class MessageReader {
 
     /** Returns the Any of an object. If it has bytes beside fields, the bytes count as long as the fields say the same. */
     private Any any(JsonElement json) {
-        JsonObject object = members(json);
+        JsonObject object = object(json);
         if (object.size() == 0) {
             return Any.getDefaultInstance();
         }
