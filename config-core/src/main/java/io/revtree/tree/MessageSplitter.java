@@ -232,8 +232,13 @@ final class MessageSplitter {
                     ? Key.ofPosition(position++)
                     : field.key().keyOf(Canonical.encode(field.type().shape(), message), at.toString());
             if (byKey.put(key, message) != null) {
+                String names = String.join(" and ", field.key().fieldNames());
                 throw new DuplicateKeyException(
-                        at.with(field.key().format(key)).toString(), "stands twice in the message; give each key once");
+                        at.with(field.key().format(key)).toString(),
+                        key.equals(field.key().keyOf(new byte[0], at.toString()))
+                                ? "stands twice in the message, because two children lack their key; give each child its own "
+                                        + names
+                                : "stands twice in the message; give each key once");
             }
         }
         return byKey;

@@ -472,6 +472,17 @@ class TreeTest {
         }
 
         @Test
+        void twoChildrenWithoutKeysAreToldTheKeyField() {
+            Voltha nameless = BASE.toBuilder()
+                    .addAdapters(adapter(""))
+                    .addAdapters(adapter(""))
+                    .build();
+            assertThatThrownBy(() -> Tree.of(context, nameless))
+                    .isInstanceOf(DuplicateKeyException.class)
+                    .hasMessageEndingWith("two children lack their key; give each child its own id");
+        }
+
+        @Test
         void aRemovedChildIsGone() {
             Tree tree = base.remove(path("/adapters/3"));
             assertThat(tree.keys(path("/adapters"))).containsExactly("0", "1", "2", "4");
