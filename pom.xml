@@ -824,7 +824,8 @@
       <id>unpublished</id>
       <activation>
         <property>
-          <name>!skipTests</name>
+          <name>skipTests</name>
+          <value>!true</value>
         </property>
         <file>
           <exists>${maven.multiModuleProjectDirectory}/config-persistence-api/pom.xml</exists>
@@ -845,7 +846,8 @@
       <id>checks</id>
       <activation>
         <property>
-          <name>!skipTests</name>
+          <name>skipTests</name>
+          <value>!true</value>
         </property>
         <file>
           <exists>${maven.multiModuleProjectDirectory}/config-persistence-api/pom.xml</exists>
