@@ -3,12 +3,13 @@
 #   ./revtree --version
 #   docker build -t revtree -f deploy/Dockerfile .
 #
-# The base has Java 17 or newer, a shell and wget. Nothing runs during the build, so that it makes images for other platforms too.
+# The base has Java 17 or newer and bash. Nothing runs during the build, so that it makes images for other platforms too.
 ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}
 
 COPY config-cli/target/revtree.jar /opt/revtree/revtree.jar
 COPY deploy/revtree /usr/bin/revtree
+COPY deploy/ready /opt/revtree/ready
 COPY --chown=10001:10001 deploy/home /var/lib/revtree
 
 USER 10001:10001
@@ -21,6 +22,6 @@ ENV XDG_CONFIG_HOME=/var/lib \
     REVTREE_STORE=rocksdb:/var/lib/revtree/store
 
 EXPOSE 7380
-HEALTHCHECK --start-period=60s CMD ["wget", "-q", "-O", "/dev/null", "http://127.0.0.1:7380/readyz"]
+HEALTHCHECK --start-period=60s CMD ["/opt/revtree/ready"]
 ENTRYPOINT ["/usr/bin/revtree"]
 CMD ["serve", "--listen", "0.0.0.0:7380", "--behind-proxy"]

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,35 +30,37 @@ class DeployedServerIT {
     /** Image, volume and container have the same name. */
     private final String name = "revtree-it-" + UUID.randomUUID();
 
-    private static String run(String... command) throws IOException, InterruptedException {
+    private boolean usesDocker;
+
+    private record Result(int code, String output) {}
+
+    private static Result attempt(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command)
                 .directory(PROJECT.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        assertThat(process.waitFor())
-                .as(String.join(" ", command) + "\n" + output)
+        return new Result(process.waitFor(), output);
+    }
+
+    /**
+     * Runs a command that must succeed, and returns its output.
+     *
+     * @param words the first arguments, with spaces between them
+     * @param more further arguments, which may contain spaces
+     */
+    private static String run(String words, String... more) throws IOException, InterruptedException {
+        List<String> command =
+                Stream.concat(Stream.of(words.split(" ")), Stream.of(more)).toList();
+        Result result = attempt(command);
+        assertThat(result.code())
+                .as("%s%n%s", String.join(" ", command), result.output())
                 .isZero();
-        return output;
+        return result.output();
     }
 
-    /** Sends a request from inside the container, which has no network. */
-    private String get(String path, String token) throws IOException, InterruptedException {
-        return run(
-                "docker",
-                "exec",
-                name,
-                "wget",
-                "-q",
-                "-O",
-                "-",
-                "--header",
-                "Authorization: Bearer " + token,
-                "http://127.0.0.1:7380" + path);
-    }
-
-    @Test
-    void theImageServesATreeOnItsVolume() throws Exception {
+    /** Returns the image with Java, and skips the test if there is none. */
+    private String base() throws IOException, InterruptedException {
         String base = System.getProperty("revtree.it.java.image");
         assumeThat(base)
                 .as("-Drevtree.it.java.image, which integration-tests/images/build java prints")
@@ -64,52 +68,97 @@ class DeployedServerIT {
         assumeThat(PROJECT.resolve("config-cli/target/revtree.jar"))
                 .as("the jar that ./verify builds")
                 .exists();
-        run("docker", "image", "inspect", Objects.requireNonNull(base)); // otherwise Docker asks a registry
-        try {
-            run("docker", "build", "--build-arg", "BASE=" + base, "-t", name, "-f", "deploy/Dockerfile", ".");
-            run("docker", "volume", "create", "--label", RUN, name);
-            String volume = name + ":/var/lib/revtree";
-            run("docker", "run", "--rm", "--label", RUN, "--network", "none", "-v", volume, name, "demo", "demo");
-            run(
-                    "docker",
-                    "run",
-                    "-d",
-                    "--label",
-                    RUN,
-                    "--network",
-                    "none",
-                    "--name",
-                    name,
-                    "-v",
-                    volume,
-                    "--health-interval",
-                    "1s",
-                    "-e",
-                    "REVTREE_STORE=rocksdb:demo/store",
-                    name);
+        usesDocker = true;
+        run("docker image inspect " + base); // otherwise Docker asks a registry
+        return Objects.requireNonNull(base);
+    }
 
-            Eventually.holds(
-                    "the container is healthy",
-                    () -> run("docker", "inspect", "-f", "{{.State.Health.Status}}", name)
-                            .equals("healthy"));
-            String token = run("docker", "exec", name, "revtree", "token", "ci");
-            assertThat(get("/readyz", "")).isEqualTo("ok");
-            assertThat(get("/v1/tree/devices/olt-01", token)).contains("\"id\": \"olt-01\"");
-            assertThat(get("/metrics", token)).contains("revtree_store_calls_seconds_count");
-            assertThat(run("docker", "exec", name, "id", "-u")).isEqualTo("10001");
-            assertThat(run("docker", "logs", name)).contains("GET /readyz 200").doesNotContain("code=");
-            run("docker", "stop", "-t", "60", name);
-            assertThat(run("docker", "inspect", "-f", "{{.State.ExitCode}}", name))
-                    .isEqualTo("143");
-        } finally {
-            for (List<String> kind : List.of(List.of("rm", "-f"), List.of("volume", "rm"), List.of("rmi"))) {
-                int unused = new ProcessBuilder(Stream.of(List.of("docker"), kind, List.of(name))
-                                .flatMap(List::stream)
-                                .toList())
-                        .start()
-                        .waitFor();
-            }
+    @AfterEach
+    void removeFromDocker() throws IOException, InterruptedException {
+        if (usesDocker) {
+            attempt(List.of("docker", "rm", "-f", name));
+            attempt(List.of("docker", "volume", "rm", name));
+            attempt(List.of("docker", "rmi", name));
         }
+    }
+
+    /** Sends a request from inside the container, which has no network and no HTTP client. */
+    private String get(String path, String token) throws IOException, InterruptedException {
+        String request = "GET " + path + " HTTP/1.0\r\nHost: localhost\r\nAuthorization: Bearer " + token + "\r\n\r\n";
+        return run(
+                "docker exec " + name + " bash -c",
+                "exec 3<>/dev/tcp/127.0.0.1/7380 && printf %s \"$0\" >&3 && cat <&3",
+                request);
+    }
+
+    private String inspect(String template) throws IOException, InterruptedException {
+        return run("docker inspect -f " + template + " " + name);
+    }
+
+    @Test
+    void theImageServesATreeOnItsVolume() throws Exception {
+        run("docker build --build-arg BASE=" + base() + " -t " + name + " -f deploy/Dockerfile .");
+        run("docker volume create --label " + RUN + " " + name);
+        // With the restrictions of compose.yaml.
+        String start = "docker run --label " + RUN + " --network none -v " + name + ":/var/lib/revtree"
+                + " --read-only --tmpfs /tmp:exec --cap-drop ALL --security-opt no-new-privileges:true";
+        run(
+                start + " --rm -v",
+                PROJECT.resolve("examples/src/main/proto/access") + ":/schema:ro",
+                name,
+                "init",
+                "--schema=/schema/network.proto",
+                "--root=access.Network");
+        assertThat(run(start + " --rm --entrypoint bash " + name + " -c", "/opt/revtree/ready || echo unhealthy"))
+                .as("without a server")
+                .contains("Connection refused")
+                .endsWith("unhealthy");
+        run(start + " -d --name " + name + " --health-interval 1s " + name);
+
+        Eventually.holds(
+                "the container is healthy",
+                () -> inspect("{{.State.Health.Status}}").equals("healthy"));
+        String token = run("docker exec " + name + " revtree token ci");
+        assertThat(get("/v1/schema", token)).contains("message Network");
+        assertThat(get("/metrics", token)).contains("revtree_store_calls_seconds_count");
+        assertThat(run("docker exec " + name + " id -u")).isEqualTo("10001");
+        assertThat(run("docker logs " + name)).contains("GET /readyz 200").doesNotContain("code=");
+        run("docker stop -t 60 " + name);
+        assertThat(inspect("{{.State.ExitCode}}")).isEqualTo("143");
+    }
+
+    /** Follows the steps at the top of the unit as root. A container has no systemd, so the test starts the server. */
+    @Test
+    void theStepsOfTheUnitInstallAServerThatKnowsItsToken() throws Exception {
+        List<String> unit = Files.readString(PROJECT.resolve("deploy/revtree.service"))
+                .replaceAll("\\\\\n#?", "")
+                .lines()
+                .toList();
+        run(
+                "docker run -d -i --label " + RUN + " --network none --name " + name + " -w /checkout -v",
+                PROJECT + ":/checkout:ro",
+                base(),
+                "cat");
+        String shell = "docker exec " + name + " bash -ec";
+        run(shell, "ln -s \"$(command -v java)\" /usr/bin/java");
+
+        String printed = run(shell, "systemctl() { :; }\n" + values(unit, "#   ", "\n"));
+        String token = printed.lines().reduce("", (earlier, later) -> later);
+        run(
+                "docker exec -d -u " + values(unit, "User=", "") + " -w " + values(unit, "WorkingDirectory=", "") + " "
+                        + name + " bash -c",
+                "export " + values(unit, "Environment=", " ") + "; " + values(unit, "ExecStart=", ""));
+
+        Eventually.holds("the server is ready", () -> get("/readyz", "").endsWith("ok"));
+        assertThat(get("/v1/schema", token)).contains("message Network");
+    }
+
+    /** Joins the rest of the lines that have a beginning. */
+    private static String values(List<String> lines, String beginning, String separator) {
+        return lines.stream()
+                .filter(line -> line.startsWith(beginning))
+                .map(line -> line.substring(beginning.length()))
+                .collect(Collectors.joining(separator));
     }
 
     @Test
@@ -120,6 +169,6 @@ class DeployedServerIT {
                 .replace("/usr/bin/java", System.getProperty("java.home") + "/bin/java");
         Path file = Files.writeString(folder.resolve("revtree.service"), unit);
 
-        assertThat(run(verifier.toString(), "verify", file.toString())).isEmpty();
+        assertThat(run(verifier + " verify", file.toString())).isEmpty();
     }
 }
