@@ -9,8 +9,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a bean to be called after each commit that changes a matching node, whichever process made it.
- * Every instance of the application calls its own methods, for the commits after it opened the tree.
+ * Marks a method of a singleton bean to be called after each commit that changes a matching node, whichever process
+ * made it. Every instance of the application calls its own methods, for the commits after it opened the tree.
  *
  * <pre>{@code
  * public @ConfigChanged("/devices/*") void deviceChanged(ConfigChange change) { … }
@@ -38,8 +38,8 @@ public @interface ConfigChanged {
 
     /**
      * Returns the name under which the tag {@code listeners/NAME} keeps the last commit that the method was called for.
-     * After a restart the method continues there, so that it misses nothing. It may be called again for the last
-     * commits.
+     * After a restart the method continues there, so that it hears of the commits in between. It may be called again
+     * for the last commits. A commit for which it threw an exception is not repeated once a later one has succeeded.
      *
      * @return the name, or nothing to begin with the newest state at each start
      */

@@ -21,11 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -41,6 +44,7 @@ final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
     private static final String TAG_PREFIX = "listeners/";
 
     private final ObjectProvider<ConfigRoot> root;
+    private final ConfigurableListableBeanFactory beans;
     private final List<AnnotatedMethod> methods = new ArrayList<>();
     private final List<Registration> registrations = new ArrayList<>();
 
@@ -52,8 +56,9 @@ final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
 
     private boolean running;
 
-    ConfigChangedMethods(ObjectProvider<ConfigRoot> root) {
+    ConfigChangedMethods(ObjectProvider<ConfigRoot> root, ConfigurableListableBeanFactory beans) {
         this.root = root;
+        this.beans = beans;
     }
 
     /** A method of a bean, with the settings of its annotation. */
@@ -104,8 +109,23 @@ final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
         if (bean instanceof ConfigRoot tree) {
             add(tree);
         }
-        of(AopUtils.getTargetClass(bean)).forEach((method, annotation) -> add(bean, method, annotation));
+        Class<?> type = AopUtils.getTargetClass(bean);
+        refuseScope(name, () -> type);
+        of(type).forEach((method, annotation) -> add(bean, method, annotation));
         return bean;
+    }
+
+    /** Refuses annotated methods in a bean that has many instances: each one would be called, and never be released. */
+    private void refuseScope(String name, Supplier<@Nullable Class<?>> type) {
+        if (!beans.containsBeanDefinition(name)) {
+            return;
+        }
+        BeanDefinition definition = beans.getMergedBeanDefinition(name);
+        Class<?> scoped = definition.isSingleton() || definition.isAbstract() ? null : type.get();
+        if (scoped != null && !of(scoped).isEmpty()) {
+            throw new IllegalStateException(scoped.getName() + " has a method with @ConfigChanged, but the bean " + name
+                    + " has the scope " + definition.getScope() + "; move the method to a singleton");
+        }
     }
 
     /** Returns the methods of a class that have the annotation. */
@@ -146,6 +166,10 @@ final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
 
     @Override
     public synchronized void start() {
+        // Beans of other scopes are created later, and their mistake should not wait for that.
+        for (String name : beans.getBeanDefinitionNames()) {
+            refuseScope(name, () -> beans.getType(name, false));
+        }
         running = true;
         List.copyOf(methods).forEach(this::watch);
         opened.clear();

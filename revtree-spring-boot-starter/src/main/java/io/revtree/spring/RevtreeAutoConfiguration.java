@@ -8,6 +8,7 @@ import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -68,8 +69,9 @@ public final class RevtreeAutoConfiguration {
     }
 
     @Bean
-    static ConfigChangedMethods configChangedMethods(ObjectProvider<ConfigRoot> root) {
-        return new ConfigChangedMethods(root);
+    static ConfigChangedMethods configChangedMethods(
+            ObjectProvider<ConfigRoot> root, ConfigurableListableBeanFactory beans) {
+        return new ConfigChangedMethods(root, beans);
     }
 
     /** Excludes beans that listen for changes from lazy initialization. */

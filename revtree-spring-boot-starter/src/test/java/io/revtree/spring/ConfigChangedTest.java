@@ -1,6 +1,7 @@
 package io.revtree.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
@@ -18,11 +19,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
+import org.springframework.web.context.annotation.RequestScope;
 
 /** Methods that are called when the tree changes. */
 class ConfigChangedTest {
@@ -227,6 +233,80 @@ class ConfigChangedTest {
             add("a");
             assertThat(ended.take()).isLessThan(Duration.ofSeconds(5)); // the default limit is ten seconds
         });
+    }
+
+    /** Fails for the adapter "b". */
+    record FailingListener(BlockingQueue<String> calls) {
+
+        @ConfigChanged(value = "/adapters/*", name = "mail")
+        void change(ConfigChange change) {
+            calls.add(change.path());
+            if (change.path().equals("/adapters/b")) {
+                throw new IllegalStateException("no mail today");
+            }
+        }
+    }
+
+    @Test
+    void aFailedCallIsNotRepeatedOnceALaterOneHasSucceeded() {
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+        application.withBean(FailingListener.class, calls).run(context -> {
+            other.transactVoid(tx -> List.of("a", "b", "c")
+                    .forEach(id ->
+                            tx.add("/adapters", Adapter.newBuilder().setId(id).build())));
+            add("d");
+            add("e"); // once it is delivered, the tag is at the commit before or later
+            assertThat(List.of(calls.take(), calls.take(), calls.take(), calls.take()))
+                    .containsExactly("/adapters/a", "/adapters/b", "/adapters/d", "/adapters/e");
+        });
+        add("f");
+        application.withBean(FailingListener.class, calls).run(context -> {
+            assertThat(calls.take()).isIn("/adapters/e", "/adapters/f");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prototype", "request", "refresh"})
+    void aBeanThatIsNotASingletonEndsTheStart(String scope) {
+        application
+                .withBean("mailer", Listener.class, Listener::new, definition -> definition.setScope(scope))
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("the bean mailer has the scope " + scope)
+                        .hasStackTraceContaining("move the method to a singleton"));
+    }
+
+    static class HiddenPrototype {
+
+        @Bean
+        @Scope("prototype")
+        Object mailer() {
+            return new Listener();
+        }
+    }
+
+    @Test
+    void aPrototypeOfAnUndeclaredTypeIsRefusedWhenItIsCreated() {
+        application
+                .withUserConfiguration(HiddenPrototype.class)
+                .run(context -> assertThatThrownBy(() -> context.getBean("mailer"))
+                        .hasStackTraceContaining("the bean mailer has the scope prototype"));
+    }
+
+    static class ProxiedScope {
+
+        @Bean
+        @RequestScope
+        OtherForms mailer() {
+            return new OtherForms();
+        }
+    }
+
+    @Test
+    void aScopedProxyEndsTheStart() {
+        application
+                .withUserConfiguration(ProxiedScope.class)
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("mailer has the scope request"));
     }
 
     static class WrongPattern {
