@@ -94,7 +94,7 @@ final class HttpApi extends Handler.Abstract {
         this.logins = List.copyOf(logins);
         this.bodyLimit = bodyLimit.atMost(budget.bodyBytesMax());
         this.budget = budget;
-        this.costs = new BodyCosts(tree.root());
+        this.costs = new BodyCosts(tree.root(), budget.workBytesMax());
         this.readiness = new Readiness(tree.root());
         this.watches = watches;
         this.store = store;
@@ -369,6 +369,7 @@ final class HttpApi extends Handler.Abstract {
             return;
         }
         response.reset();
+        UnreadBody.announceClose(request, response);
         site.share(request, response);
         try {
             Reply reply = Problem.of(fault, tree.json());

@@ -2,7 +2,10 @@ package io.revtree.server;
 
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.revtree.ConfigPath;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,9 @@ final class JsonCost {
     /** The depth of the members of an edit in a commit. */
     private static final int EDIT_DEPTH = 3;
 
+    /** The longest path, with each character escaped. */
+    private static final int PATH_BYTES_MAX = 6 * ConfigPath.LENGTH_MAX;
+
     private static final int NAME_BYTES_MAX = 1 << 10;
 
     /** Prices of values, and what a value costs more as the member of an object. */
@@ -40,10 +46,10 @@ final class JsonCost {
 
     private final byte[] json;
     private final @Nullable SchemaTypes types;
+    private final Consumer<String> editedPaths;
     private long cost;
     private long stringBytes;
     private boolean isWide;
-    private boolean editsFreeFormNode;
     private boolean isMalformed;
     private int depth;
 
@@ -56,9 +62,10 @@ final class JsonCost {
     /** Whether the object has named a type that the schema does not have, so that its bytes are not parsed. */
     private boolean isOpaque;
 
-    private JsonCost(byte[] json, @Nullable SchemaTypes types) {
+    private JsonCost(byte[] json, @Nullable SchemaTypes types, Consumer<String> editedPaths) {
         this.json = json;
         this.types = types;
+        this.editedPaths = editedPaths;
     }
 
     /**
@@ -67,9 +74,16 @@ final class JsonCost {
      * @param types those of the schema; null for the worst that any schema has
      */
     static long of(byte[] json, @Nullable SchemaTypes types) {
-        JsonCost typed = new JsonCost(json, types);
-        long cost = typed.scan();
-        return typed.editsFreeFormNode ? of(json, null) : cost;
+        AtomicBoolean editsFreeFormNode = new AtomicBoolean();
+        Consumer<String> check =
+                path -> editsFreeFormNode.compareAndSet(false, types != null && types.leadsToFreeForm(path));
+        long cost = new JsonCost(json, types, check).scan();
+        return editsFreeFormNode.get() ? of(json, null) : cost;
+    }
+
+    /** Passes on the path of each edit in the body of a commit. */
+    static void forEachEditedPath(byte[] json, Consumer<String> action) {
+        long unused = new JsonCost(json, null, action).scan();
     }
 
     private long scan() {
@@ -114,7 +128,7 @@ final class JsonCost {
         }
         int length = end - start;
         if (isBeforeColon(end + 1)) {
-            member = text(start, length);
+            member = length > NAME_BYTES_MAX ? "" : text(start, length);
             cost += prices.member;
             if (depth <= freeFormDepth) {
                 freeFormDepth = types == null || types.isFreeForm(member) ? depth : Integer.MAX_VALUE;
@@ -126,8 +140,8 @@ final class JsonCost {
         if (member.equals("@type")) {
             isOpaque = types != null && length <= NAME_BYTES_MAX && types.isOpaque(text(start, length));
         }
-        if (member.equals("path") && depth == EDIT_DEPTH && types != null) {
-            editsFreeFormNode |= length > NAME_BYTES_MAX || types.leadsToFreeForm(text(start, length));
+        if (member.equals("path") && depth == EDIT_DEPTH && length <= PATH_BYTES_MAX) {
+            editedPaths.accept(text(start, length));
         }
         boolean isEncoded = member.equals("@unknown") || (member.equals("@base64") && !isOpaque);
         cost += prices.scalar + (isEncoded ? (long) length * PER_BYTE_OF_ENCODED_FIELDS : 0);
@@ -135,9 +149,9 @@ final class JsonCost {
         return end;
     }
 
-    /** Returns a short string without its escapes; an empty one for one that is long or malformed. */
+    /** Returns a short string without its escapes; an empty one if it is malformed. */
     private String text(int start, int length) {
-        String text = length > NAME_BYTES_MAX ? "" : new String(json, start, length, StandardCharsets.UTF_8);
+        String text = new String(json, start, length, StandardCharsets.UTF_8);
         if (text.indexOf('\\') < 0) {
             return text;
         }

@@ -9,7 +9,6 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +33,20 @@ final class MessageCost {
 
     private static final int TYPE_URL_BYTES_MAX = 1 << 12;
 
+    /** The types that an Any can hold. */
+    @FunctionalInterface
+    interface Types {
+
+        /** Returns the type of a full name; null if an Any of that type is not parsed. */
+        @Nullable
+        Descriptor named(String fullName);
+    }
+
     private final byte[] bytes;
-    private final Function<String, @Nullable Descriptor> types;
+    private final Types types;
     private long cost;
 
-    private MessageCost(byte[] bytes, Function<String, @Nullable Descriptor> types) {
+    private MessageCost(byte[] bytes, Types types) {
         this.bytes = bytes;
         this.types = types;
     }
@@ -52,9 +60,8 @@ final class MessageCost {
      * Returns the estimate in bytes. For a malformed message, it covers what a parser builds before it notices.
      *
      * @param offset where the message begins, which ends with the bytes
-     * @param types returns the type of a full name; null if an Any of that type is not parsed
      */
-    static long of(byte[] bytes, int offset, Descriptor type, Function<String, @Nullable Descriptor> types) {
+    static long of(byte[] bytes, int offset, Descriptor type, Types types) {
         MessageCost scan = new MessageCost(bytes, types);
         scan.message(offset, bytes.length - offset, type, 0);
         return scan.cost + (long) (bytes.length - offset) * PER_BYTE;
@@ -172,7 +179,7 @@ final class MessageCost {
         }
 
         void count(int depth) {
-            Descriptor type = types.apply(url.substring(url.lastIndexOf('/') + 1));
+            Descriptor type = types.named(url.substring(url.lastIndexOf('/') + 1));
             if (type != null) {
                 cost += depth > 2 ? 2L * valueLength : 0; // each Any within another one has a copy of its content
                 message(valueStart, valueLength, type, depth + 1);

@@ -49,6 +49,7 @@ final class StoreResource implements AutoCloseable {
                     operation, in, call.request().getLength(), call::reserve, out, call.caller()::isLoggedIn)) {
                 throw new HttpFault(404, FaultKind.NOT_FOUND, "a store has no operation " + operation);
             }
+            in.transferTo(OutputStream.nullOutputStream()); // or Jetty would close the connection unannounced
             out.close();
         } catch (IOException e) {
             if (response.isCommitted()) {

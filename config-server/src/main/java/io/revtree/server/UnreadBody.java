@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
@@ -49,6 +50,16 @@ final class UnreadBody implements Runnable {
                     }
                 },
                 completion::failed);
+    }
+
+    /**
+     * Tells a client of HTTP/1.1 that its connection ends, if the body has not arrived whole. Jetty closes it then, and the
+     * client would send its next request into it.
+     */
+    static void announceClose(Request request, Response response) {
+        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2 && !request.consumeAvailable()) {
+            response.getHeaders().put("Connection", "close");
+        }
     }
 
     /** Discards what has arrived; the server calls this again when there is more. */

@@ -119,7 +119,7 @@ class BadClientsTest {
                 connect().request("PUT " + DEVICE, "Content-Type: application/json", "Content-Length: 104857600");
 
         assertThat(client.status()).isEqualTo(413);
-        assertThat(client.readTo("\r\n\r\n")).contains("application/problem+json");
+        assertThat(client.readTo("\r\n\r\n")).contains("application/problem+json", "Connection: close");
     }
 
     @Test

@@ -3,9 +3,13 @@ package io.revtree.server;
 import static io.revtree.server.ServedNetwork.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.protobuf.Any;
 import io.revtree.examples.access.Device;
 import io.revtree.store.tck.FaultyStore;
+import io.revtree.v1.TreeProtos.CommitRequest;
+import io.revtree.v1.TreeProtos.Edit;
 import io.revtree.v1.TreeProtos.FindRequest;
 import io.revtree.v1.TreeProtos.FindResponse;
 import java.io.IOException;
@@ -89,6 +93,50 @@ class MemoryBudgetTest {
             assertThat(second.headers().firstValue("Retry-After")).isPresent();
             assertThat(small.statusCode()).isEqualTo(200);
             assertThat(first.join().statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aSmallEditOfALargeNodeWaitsForMemoryButIsNeverTooLarge() {
+        try (ServedNetwork network = serve(1);
+                GrpcClient grpc = GrpcClient.of(network.server.uri())) {
+            network.root.add(
+                    "/devices",
+                    Device.newBuilder()
+                            .setId("large")
+                            .setVendor("x".repeat(100_000))
+                            .build());
+            CompletableFuture<Void> working = new CompletableFuture<>();
+            CompletableFuture<Void> resumed = new CompletableFuture<>();
+            store.before(FaultyStore.Call.PUBLISH, 1, () -> {
+                working.complete(null);
+                resumed.join();
+            });
+            CompletableFuture<HttpResponse<String>> first = patchLater(network, LARGE);
+            working.join();
+            String edits = "{\"edits\": [{\"op\": \"patch\", \"value\": {}, \"path\": \"/devices/large\"}]}";
+            CommitRequest commit = CommitRequest.newBuilder()
+                    .setDryRun(true)
+                    .addEdits(Edit.newBuilder()
+                            .setPath("/devices/large")
+                            .setPatch(Any.pack(Device.newBuilder().setVlan(1).build())))
+                    .build();
+
+            List<HttpResponse<String>> answers = List.of(
+                    network.patch("/v1/tree/devices/large?dry_run", "{}"),
+                    network.patch("/v1/tree?path=/devices/large&dry_run", "{}"),
+                    network.send("POST", "/v1/commits?dry_run", "application/json", edits));
+            Throwable called = catchThrowable(() -> grpc.callWithBytes("Commit", commit.toByteArray()));
+            resumed.complete(null);
+
+            assertThat(answers).extracting(HttpResponse::statusCode).containsOnly(503);
+            assertThat(called).hasMessageContaining("UNAVAILABLE");
+            assertThat(first.join().statusCode()).isEqualTo(200);
+            HttpResponse<String> alone;
+            do { // the first request gives its memory back just after its answer
+                alone = network.patch("/v1/tree/devices/large", "{\"vlan\": 1}");
+            } while (alone.statusCode() == 503);
+            assertThat(alone.statusCode()).isEqualTo(200);
         }
     }
 
