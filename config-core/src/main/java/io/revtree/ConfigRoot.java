@@ -23,7 +23,6 @@ import java.nio.ByteOrder;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  * {@link PrunedRevisionException} if it was pruned.
  */
 public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
-
-    private static final int CLOCK_SKEW_SECONDS_MAX = 60;
 
     private final Branches branches;
 
@@ -545,7 +542,6 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param retention the commits to keep
      * @return how many commits were kept and dropped
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
-     * @throws IllegalArgumentException if the retention names a moment in the future
      */
     public Pruned prune(Retention retention) {
         return prune(retention, progress -> {});
@@ -559,10 +555,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      *     throw
      * @return how many commits were kept and dropped
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
-     * @throws IllegalArgumentException if the retention names a moment in the future
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
-        Pruned result = pruner(retention, progress).run();
+        Pruned result = new Pruner(repository(), retention, progress).run();
         repository().settings().observer().pruned(result);
         return result;
     }
@@ -588,14 +583,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned previewPrune(Retention retention, Consumer<PruneProgress> progress) {
-        return pruner(retention, progress).preview();
-    }
-
-    private Pruner pruner(Retention retention, Consumer<PruneProgress> progress) {
-        // The moment may come from either clock, or from a commit of a machine whose clock is a little ahead.
-        Instant now = Collections.max(
-                List.of(Instant.now(), repository().settings().clock().instant()));
-        return new Pruner(repository(), retention.notAfter(now.plusSeconds(CLOCK_SKEW_SECONDS_MAX)), progress);
+        return new Pruner(repository(), retention, progress).preview();
     }
 
     /**

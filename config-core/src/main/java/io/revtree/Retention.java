@@ -17,8 +17,6 @@ public final class Retention {
     /** Default time for which pruned and deleted commits can still be read: one hour. */
     public static final Duration GRACE = Duration.ofHours(1);
 
-    private static final Duration AGE_MIN = Duration.ofSeconds(1);
-
     /** A thousand years: longer than any history, and short enough for all arithmetic of time. */
     static final Duration AGE_MAX = Duration.ofDays(366_000);
 
@@ -82,7 +80,7 @@ public final class Retention {
      * Keeps all commits of each branch since a moment, including those that merges brought, and the newest one before
      * it.
      *
-     * @param moment the oldest time that can still be looked at; a prune refuses one in the future
+     * @param moment the oldest time that can still be looked at; {@link ScheduledPruning} refuses one in the future
      * @return the policy
      */
     public static Retention since(Instant moment) {
@@ -92,7 +90,7 @@ public final class Retention {
     /**
      * Keeps the commits {@link #since} the moment that lies an age before this call.
      *
-     * @param age from one second to a thousand years
+     * @param age from zero to a thousand years
      * @return the policy
      * @throws IllegalArgumentException if the age is out of this range
      */
@@ -101,16 +99,16 @@ public final class Retention {
     }
 
     /**
-     * Checks the age up to which commits are kept. A negative one or zero would drop the whole history.
+     * Checks the age up to which commits are kept. A negative one would drop the whole history.
      *
      * @param age the age to check
      * @return the same age
-     * @throws IllegalArgumentException if it is less than a second or more than a thousand years
+     * @throws IllegalArgumentException if it is negative or more than a thousand years
      */
     public static Duration checkAge(Duration age) {
-        if (age.compareTo(AGE_MIN) < 0 || age.compareTo(AGE_MAX) > 0) {
+        if (age.isNegative() || age.compareTo(AGE_MAX) > 0) {
             throw new IllegalArgumentException(
-                    "the age of the commits to keep is from one second to a thousand years, not " + age);
+                    "the age of the commits to keep is from zero to a thousand years, not " + age);
         }
         return age;
     }

@@ -1,6 +1,9 @@
 package io.revtree;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -28,6 +31,8 @@ public final class ScheduledPruning implements AutoCloseable {
 
     /** Maximum time that {@link #close} waits for an interrupted prune to end. */
     private static final long CLOSE_SECONDS_MAX = 10;
+
+    private static final int CLOCK_SKEW_SECONDS_MAX = 60;
 
     private final ConfigRoot root;
     private final Supplier<Retention> retention;
@@ -68,7 +73,11 @@ public final class ScheduledPruning implements AutoCloseable {
 
     private void run() {
         try {
-            root.prune(retention.get());
+            Retention rule = retention.get();
+            // The moment may come from either clock, or from a commit of a machine whose clock is a little ahead.
+            Instant now = Collections.max(
+                    List.of(Instant.now(), root.repository().settings().clock().instant()));
+            root.prune(rule.notAfter(now.plusSeconds(CLOCK_SKEW_SECONDS_MAX)));
             root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(OBJECTS_PER_SECOND_MAX));
         } catch (Throwable e) { // whatever fails, even for lack of memory, the next time must come
             if (!thread.isShutdown()) {

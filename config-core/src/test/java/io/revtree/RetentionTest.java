@@ -16,9 +16,8 @@ class RetentionTest {
     private static final Instant LATE = Instant.parse("2026-02-01T00:00:00Z");
 
     @Test
-    void anAgeIsFromASecondToAThousandYears() {
-        for (Duration age : List.of(
-                Duration.ofDays(-30), Duration.ZERO, Duration.ofMillis(30), Duration.ofSeconds(Long.MAX_VALUE))) {
+    void anAgeIsFromZeroToAThousandYears() {
+        for (Duration age : List.of(Duration.ofDays(-30), Duration.ofNanos(-1), Duration.ofSeconds(Long.MAX_VALUE))) {
             assertThatThrownBy(() -> Retention.newerThan(age)).isInstanceOf(IllegalArgumentException.class);
         }
         Instant before = Instant.now();

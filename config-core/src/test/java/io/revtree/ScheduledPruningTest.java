@@ -96,8 +96,6 @@ class ScheduledPruningTest {
             pruning.close();
             assertThat(root.log()).hasSize(2);
             assertThat(log.text()).contains("is in the future");
-            assertThatThrownBy(() -> root.previewPrune(LATEST.on("main", future)))
-                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 }

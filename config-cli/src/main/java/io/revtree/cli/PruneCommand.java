@@ -12,6 +12,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -74,6 +75,7 @@ final class PruneCommand extends StoreCommand {
     void run(Output out) {
         Retention retention = retention();
         try (OpenTree tree = dryRun ? openToRead() : openToWrite("")) {
+            checkKept(tree.root().branches().keySet());
             ProgressPrinter<PruneProgress> progressPrinter = new ProgressPrinter<>(
                     terminal(),
                     progress -> (progress.kept() + progress.dropped()) + " commits checked, " + progress.dropped()
@@ -94,6 +96,17 @@ final class PruneCommand extends StoreCommand {
             }
             if (!dryRun && pruned.dropped() > 0) {
                 out.line("readable by their ids until " + pruned.until() + "; gc frees the room after that");
+            }
+        }
+    }
+
+    /** Refuses a rule for a branch that does not exist: the branch that was meant would lose its commits. */
+    private void checkKept(Set<String> existing) {
+        for (String each : branches) {
+            String name = each.substring(0, each.lastIndexOf(':'));
+            if (!existing.contains(name)) {
+                throw new CommandFault("--keep " + each + ": there is no branch '" + name
+                        + "'; revtree branch lists them, such as " + branch());
             }
         }
     }

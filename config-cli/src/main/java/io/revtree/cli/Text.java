@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class Text {
 
     /** The ages up to which commits can be kept. */
-    static final String AGES = "from 1s to a thousand years";
+    static final String AGES = "from 0s to a thousand years";
 
     private static final Pattern UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 

@@ -25,14 +25,29 @@ class CleaningTest {
     }
 
     @Test
-    void anAgeThatWouldKeepNothingOrHasNoBeginningIsRefused() {
+    void anAgeThatIsNegativeOrHasNoBeginningIsRefused() {
         CommandLineRun cli = new CommandLineRun(folder); // without a tree, so that no server starts
-        for (String age : List.of("-30d", "0d", "0s", "99999999999999d", "9223372036854775807d", "")) {
+        for (String age : List.of("-30d", "99999999999999d", "9223372036854775807d", "")) {
             cli.run("prune", "--since=" + age).fails(2, "--since", "30d");
             cli.run("serve", "--retention=" + age).fails(2, "--retention", "30d");
         }
         cli.run("prune", "--since", "2999-01-01").fails(2, "--since", "future");
         cli.run("prune", "--grace=-1s").fails(2, "--grace");
+    }
+
+    @Test
+    void anAgeOfZeroKeepsTheNewestCommit() {
+        assertThat(tree().run("prune", "--since", "0s", "--dry-run").lines())
+                .contains("would drop 6 commits, and keep 1");
+    }
+
+    @Test
+    void aMisspeltBranchToKeepPrunesNothing() {
+        CommandLineRun cli = tree();
+
+        cli.run("prune", "--last", "1", "--keep", "mian:100").fails(1, "no branch 'mian'", "main");
+
+        assertThat(cli.run("log").lines()).hasSize(7);
     }
 
     @Test

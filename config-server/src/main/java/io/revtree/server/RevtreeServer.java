@@ -373,7 +373,7 @@ public final class RevtreeServer implements AutoCloseable {
         /**
          * Prunes old commits and collects garbage while the server runs, as {@link ScheduledPruning} does.
          *
-         * @param age how old commits may become, from one second to a thousand years
+         * @param age how old commits may become, from zero to a thousand years
          * @return this builder
          * @throws IllegalArgumentException if the age is out of this range
          */

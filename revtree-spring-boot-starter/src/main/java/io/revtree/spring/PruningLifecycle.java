@@ -39,6 +39,9 @@ final class PruningLifecycle implements SmartLifecycle {
             retention = retention.or(Retention.lastCommits(commits));
         }
         if (age != null) {
+            if (age.toSeconds() == 0 && !age.isZero()) { // a number without a unit means milliseconds
+                throw new IllegalArgumentException("the age is " + age.toMillis() + " ms; give it a unit, as in 30d");
+            }
             retention = retention.or(Retention.newerThan(age));
         }
         return retention.grace(rules.grace());

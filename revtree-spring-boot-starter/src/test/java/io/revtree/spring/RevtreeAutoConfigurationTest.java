@@ -120,7 +120,7 @@ class RevtreeAutoConfigurationTest {
 
     @Test
     void aRetentionOutOfRangeStopsTheStart() {
-        for (String wrong : new String[] {"age=-30d", "age=0s", "age=30", "commits=0", "grace=-1h", "interval=0s"}) {
+        for (String wrong : new String[] {"age=-30d", "age=30", "commits=0", "grace=-1h", "interval=0s"}) {
             application
                     .withPropertyValues("revtree.retention.commits=5", "revtree.retention." + wrong)
                     .run(context -> assertThat(context.getStartupFailure())
