@@ -36,9 +36,9 @@ class CleaningTest {
     }
 
     @Test
-    void anAgeOfZeroKeepsTheNewestCommit() {
+    void anAgeOfZeroKeepsTheNewestAndTheTaggedCommit() {
         assertThat(tree().run("prune", "--since", "0s", "--dry-run").lines())
-                .contains("would drop 6 commits, and keep 1");
+                .contains("would drop 5 commits, and keep 2");
     }
 
     @Test
