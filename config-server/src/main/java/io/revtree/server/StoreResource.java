@@ -42,8 +42,9 @@ final class StoreResource implements AutoCloseable {
             throw new HttpFault(503, FaultKind.TRY_AGAIN, "too many clients watch the store; this one has to poll it");
         }
         response.getHeaders().put("Content-Type", "application/octet-stream");
-        try (InputStream in = Request.asInputStream(call.request())) {
-            // To close it after a fault would end the response as if it were whole.
+        try {
+            // To close the streams after a fault would abort the request, or end the response as if it were whole.
+            InputStream in = Request.asInputStream(call.request());
             OutputStream out = Response.asBufferedOutputStream(call.request(), response);
             if (!service.answer(
                     operation, in, call.request().getLength(), call::reserve, out, call.caller()::isLoggedIn)) {

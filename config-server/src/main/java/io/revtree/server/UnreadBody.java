@@ -9,12 +9,13 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Rest of the body of a refused HTTP/2 request, which is discarded after the refusal was sent. Jetty would otherwise
- * reset the stream, and a client that is still sending then reports a cancelled call instead of the refusal.
+ * Rest of the body of a refused request, which is discarded after the refusal was sent. Jetty would otherwise reset the
+ * stream or the connection, and a client that is still sending then reports that instead of the refusal.
  */
 final class UnreadBody implements Runnable {
 
     private static final int BODIES_MAX = 1_000;
+    private static final int CHUNKS_BEFORE_REFUSAL_MAX = 16;
     private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
     private final Request request;
@@ -33,8 +34,7 @@ final class UnreadBody implements Runnable {
 
     /** Returns a callback for the response that completes the request only when its body has ended. */
     static Callback discardBefore(Callback completion, Request request, Semaphore permits) {
-        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2
-                || request.getHeaders().contains("Expect")) {
+        if (request.getHeaders().contains("Expect")) { // the client sends nothing
             return completion;
         }
         Runnable ended = () -> {
@@ -53,13 +53,30 @@ final class UnreadBody implements Runnable {
     }
 
     /**
-     * Tells a client of HTTP/1.1 that its connection ends, if the body has not arrived whole. Jetty closes it then, and the
-     * client would send its next request into it.
+     * Tells a client of HTTP/1.1 that its connection ends, if the body has not arrived whole. The rest may never come, and
+     * the client would send its next request into a closed connection.
      */
     static void announceClose(Request request, Response response) {
-        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2 && !request.consumeAvailable()) {
+        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2
+                && !discard(request, CHUNKS_BEFORE_REFUSAL_MAX)) {
             response.getHeaders().put("Connection", "close");
         }
+    }
+
+    /** Discards up to a number of chunks that have arrived; returns whether no more can follow. */
+    private static boolean discard(Request request, int chunksMax) {
+        for (int i = 0; i < chunksMax; i++) {
+            Content.Chunk chunk = request.read();
+            if (chunk == null) {
+                return false;
+            }
+            boolean isLast = chunk.isLast();
+            chunk.release();
+            if (isLast) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Discards what has arrived; the server calls this again when there is more. */

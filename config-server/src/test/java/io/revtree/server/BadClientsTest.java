@@ -123,6 +123,14 @@ class BadClientsTest {
     }
 
     @Test
+    void aClientMayEndItsBodyAfterItWasRefused() throws IOException {
+        RawConnection client = connect().request("POST /v1/store/write", "Content-Length: " + (32 << 20));
+        assertThat(client.readAll()).contains(" 404 ");
+
+        client.send(new byte[32 << 20]); // fails if the server has closed its side for reading too
+    }
+
+    @Test
     void aClientThatSendsTooMuchAnywayReadsWhy() {
         HttpResponse<String> refused = network.send(
                 network.to(DEVICE).header("Content-Type", JSON).PUT(BodyPublishers.ofByteArray(new byte[100 << 20])));
