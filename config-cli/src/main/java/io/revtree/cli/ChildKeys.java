@@ -40,7 +40,8 @@ final class ChildKeys {
     ChildKeys(OpenTree tree, String path, JsonSource text) {
         ConfigSnapshot head = tree.root().head();
         // The files have the children that were declared in code too; the descriptors of the tree may lack them.
-        Descriptor root = TreeSchema.find(head.schema().files(), head.schema().root().getFullName());
+        Descriptor root =
+                TreeSchema.find(head.schema().files(), head.schema().root().getFullName());
         NodeType node = TreeSchema.compile(root, Declarations.NONE).root();
         ChildField last = null;
         List<String> segments = head.canonicalPath(path).segments();
