@@ -2,7 +2,6 @@ package io.revtree.server;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
@@ -138,6 +137,9 @@ record BodyCosts(ConfigRoot root, long workBytesMax) {
         /** A commit with more edits is refused. */
         private static final int EDITS_MAX = 10_000;
 
+        /** Held while a node is parsed for its size, since no memory is reserved for that yet. */
+        private static final Object PARSING = new Object();
+
         private final ConfigSnapshot state;
         private int count;
         private long bytes;
@@ -152,8 +154,11 @@ record BodyCosts(ConfigRoot root, long workBytesMax) {
                 return;
             }
             try {
-                Message node = state.getIfPresent(path, Message.class);
-                bytes += node == null ? 0 : node.getSerializedSize();
+                if (state.exists(path)) { // reads the store, which others need not wait for
+                    synchronized (PARSING) {
+                        bytes += state.get(path).getSerializedSize();
+                    }
+                }
             } catch (ConfigException | IllegalArgumentException e) {
                 // The path names a container or is malformed, which the edit itself finds out.
             }
