@@ -12,6 +12,7 @@ import io.revtree.wire.Fields;
 import io.revtree.wire.MessageShape;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,19 @@ public final class Node implements LeafValue<Node> {
     /** This many bytes of own fields count as one more edit. */
     private static final int EDIT_BYTES = 4096;
 
+    /**
+     * Size of own fields beyond which their message gives way when the heap is short. Maps and lists of small values take
+     * many times more when they are parsed than {@link #heapBytes} tells the cache.
+     */
+    private static final int KEPT_BYTES_MAX = 512;
+
     static final Child[] NO_CHILDREN = {};
 
     private static final VarHandle MESSAGE;
 
     static {
         try {
-            MESSAGE = MethodHandles.lookup().findVarHandle(Node.class, "message", Message.class);
+            MESSAGE = MethodHandles.lookup().findVarHandle(Node.class, "message", Object.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -52,9 +59,9 @@ public final class Node implements LeafValue<Node> {
      */
     private final @Nullable Object form;
 
-    /** Published by its VarHandle, because the fields of messages are not final. */
+    /** The message or a soft reference to it. Published by its VarHandle, because the fields of messages are not final. */
     @SuppressWarnings("UnusedVariable")
-    private @Nullable Message message;
+    private @Nullable Object message;
 
     /** Creates a node whose own fields are in {@code bytes} from {@code ownFrom} to before {@code ownTo}. */
     Node(NodeCodec codec, byte[] bytes, int ownFrom, int ownTo, Child[] children, @Nullable Object form) {
@@ -89,10 +96,12 @@ public final class Node implements LeafValue<Node> {
 
     /** Returns the own fields as a message of the type's class. */
     public Message message() {
-        Message parsed = (Message) MESSAGE.getAcquire(this);
+        Object kept = (Object) MESSAGE.getAcquire(this);
+        Message parsed = (Message) (kept instanceof SoftReference<?> soft ? soft.get() : kept);
         if (parsed == null) {
             parsed = codec.type().parse(bytes, ownFrom, ownTo - ownFrom);
-            MESSAGE.setRelease(this, parsed);
+            Object keep = ownBytes() > KEPT_BYTES_MAX ? new SoftReference<>(parsed) : parsed;
+            MESSAGE.setRelease(this, keep);
         }
         return parsed;
     }
@@ -205,7 +214,7 @@ public final class Node implements LeafValue<Node> {
 
     /** Uses the parsed message of a node with the same own fields. */
     private void shareMessageOf(Node same) {
-        Message parsed = (Message) MESSAGE.getAcquire(same);
+        Object parsed = (Object) MESSAGE.getAcquire(same);
         if (parsed != null) {
             MESSAGE.setRelease(this, parsed);
         }
