@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.revtree.sample.Region;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -78,6 +79,31 @@ class RestoreInListsTest {
         root.remove("/regions/2");
         root.add("/regions", region("d"));
         restores(2, "a b c d");
+    }
+
+    @Test
+    void aRemovedElementReturnsBetweenItsNeighbours() {
+        root.add("/regions", region("d"));
+        root.tag("old");
+        root.remove("/regions/2");
+        root.update("/regions/1", region("B"));
+        root.update("/regions/2", region("D"));
+        root.remove("/regions/0");
+        restores(2, "B c D");
+
+        root.restore("/", "old");
+        root.tag("old");
+        root.put("/", region(""));
+        restores(0, "a");
+        restores(3, "a d");
+        restores(1, "a b d");
+    }
+
+    @Test
+    void anElementWhoseEqualNeighbourMayHaveTakenItsPlaceIsRefused() {
+        root.put("/", region("", "x", "x", "y"));
+        root.remove("/regions/0");
+        isRefused("/regions/0", "/regions");
     }
 
     @Test
@@ -162,7 +188,8 @@ class RestoreInListsTest {
             String restored = "abc".substring(position, position + 1);
             List<String> expected = new ArrayList<>(before);
             expected.removeIf(name -> name.startsWith(restored));
-            expected.add(Math.min(position, expected.size()), restored);
+            expected.add(restored);
+            Collections.sort(expected);
             assertThat(names("/regions")).as("seed %d", seed).isEqualTo(String.join(" ", expected));
         }
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commits that {@code undo} can take back at one place, newest first. An undo notes in its message which commit it
- * took back and where. An undo at the place, above it or below it is never taken back itself. Used once.
+ * took back and where. An undo is never taken back itself, also that of a neighbour in a list without keys. Used once.
  */
 final class UndoHistory {
 
@@ -55,7 +55,7 @@ final class UndoHistory {
                 undoneBelow
                         .computeIfAbsent(mark.group(1), id -> new ArrayList<>())
                         .add(at);
-            } else if (skippedTo == null) {
+            } else if (at == null && skippedTo == null) {
                 return commit;
             }
         }

@@ -135,6 +135,14 @@ class UndoTest {
     }
 
     @Test
+    void undoOfOneElementDoesNotTakeBackThatOfAnother() {
+        revtree.run("rm", "--all", "/notes").commit();
+        undo("/notes/1");
+        undo("/notes/0");
+        hasNotes("first", "second");
+    }
+
+    @Test
     void theEndOfAPrunedHistoryIsNamed() {
         revtree.run("set", "/devices/olt-1", "vlan=6").commit();
         revtree.run("prune", "--last", "1").succeeds();

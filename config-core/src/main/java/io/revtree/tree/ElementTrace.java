@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +49,12 @@ final class ElementTrace {
     }
 
     /**
-     * Returns whether a path names an element that was removed, so that a restore must insert it.
+     * Returns the position at which a restore must insert the element of a path; empty unless it was removed.
      *
      * @param states sealed roots, from the one to restore to the present one
      * @throws ShiftedElementException if an element on the path may be another one in the two states
      */
-    static boolean wasRemoved(TreeContext context, ResolvedPath route, List<Node> states) {
+    static OptionalInt gap(TreeContext context, ResolvedPath route, List<Node> states) {
         for (int step = 0; step < route.length(); step++) {
             if (route.field(step).form() != ChildField.Form.LISTED) {
                 continue;
@@ -64,20 +65,26 @@ final class ElementTrace {
                 List<Node> backwards = new ArrayList<>(states);
                 Collections.reverse(backwards);
                 if (trace.element(backwards.get(0)) == null || trace.follow(backwards) == Fate.GONE) {
-                    return false;
+                    return OptionalInt.empty();
                 }
                 throw trace.shifted(route);
             }
             Fate fate = trace.follow(states);
             if (fate == Fate.GONE && step == route.length() - 1 && route.container() == null) {
-                return true;
+                return OptionalInt.of(trace.gap(states));
             }
             if (fate != Fate.STAYS) {
                 throw trace.shifted(route);
             }
             states = trace.present;
         }
-        return false;
+        return OptionalInt.empty();
+    }
+
+    private int gap(List<Node> states) {
+        int last = states.lastIndexOf(present.get(present.size() - 1));
+        return ListGap.follow(
+                states.subList(last, states.size()).stream().map(this::elements).toList(), key.position());
     }
 
     private ShiftedElementException shifted(ResolvedPath route) {
@@ -90,6 +97,9 @@ final class ElementTrace {
         Node previous = states.get(0);
         for (Node state : states) {
             Node element = element(state);
+            if (fate == Fate.STAYS && mayBeTwin(previous, state)) {
+                return Fate.SHIFTED;
+            }
             if (element != null && contents.contains(element.id())) {
                 fate = Fate.STAYS;
             } else if (fate == Fate.STAYS) {
@@ -103,6 +113,16 @@ final class ElementTrace {
         }
         boolean isBackElsewhere = fate == Fate.GONE && copies(previous) >= copies(states.get(0));
         return isBackElsewhere ? Fate.SHIFTED : fate;
+    }
+
+    /** Returns whether the element or its equal successor was removed, and nobody can tell which. */
+    private boolean mayBeTwin(Node before, Node after) {
+        Container was = elements(before);
+        if (elements(after).size() >= was.size()) {
+            return false;
+        }
+        Node successor = was.get(Key.ofPosition(key.position() + 1));
+        return successor != null && contents.contains(successor.id()) && copies(after) < copies(before);
     }
 
     /** Returns what one change of the container did to the element. */

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
@@ -205,9 +206,8 @@ public final class Tree {
             List<Node> states = new ArrayList<>(List.of(other.root));
             between.forEach(state -> states.add(state.in(context).root));
             states.add(now.root);
-            return ElementTrace.wasRemoved(context, route(path), states)
-                    ? edit.reinsert(root, other.root)
-                    : edit.restore(root, other.root);
+            OptionalInt gap = ElementTrace.gap(context, route(path), states);
+            return gap.isPresent() ? edit.reinsert(root, other.root, gap.getAsInt()) : edit.restore(root, other.root);
         }));
     }
 

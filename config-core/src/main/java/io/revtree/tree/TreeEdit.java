@@ -221,13 +221,12 @@ final class TreeEdit {
         return change(root, last, owner -> was == null ? without(owner, last) : with(owner, last, was));
     }
 
-    /** Inserts the element of a list in {@code other} at its position there, or at the end of a shorter list. */
-    Node reinsert(Node root, Node other) {
+    /** Inserts the element of a list in {@code other} at a position, or at the end of a shorter list. */
+    Node reinsert(Node root, Node other, int position) {
         remedy = RESTORE_ABOVE;
         int last = route.length() - 1;
         ChildField field = route.field(last);
         Node was = Objects.requireNonNull(route.find(other));
-        int position = Objects.requireNonNull(route.key(last)).position();
         return change(root, last, owner -> {
             Container container = owner.containerOrEmpty(field);
             int end = nextPosition(container).position();
