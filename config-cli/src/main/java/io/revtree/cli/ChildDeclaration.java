@@ -3,7 +3,9 @@ package io.revtree.cli;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Schema;
 import io.revtree.schema.ChildRoutes;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -16,7 +18,21 @@ import java.util.stream.Collectors;
  */
 record ChildDeclaration(String field, List<String> key) {
 
-    static ChildDeclaration parse(String argument) {
+    /** Parses the values of all such options. */
+    static List<ChildDeclaration> parse(List<String> arguments) {
+        List<ChildDeclaration> all =
+                arguments.stream().map(ChildDeclaration::parse).distinct().toList();
+        Set<String> fields = new HashSet<>();
+        for (ChildDeclaration child : all) {
+            if (!fields.add(child.field)) {
+                throw new UsageFault("--child " + child.field + " is given with two keys; give it once, and a key of"
+                        + " several fields as " + child.field + "=one,other");
+            }
+        }
+        return all;
+    }
+
+    private static ChildDeclaration parse(String argument) {
         int equals = argument.indexOf('=');
         String field = equals < 0 ? argument : argument.substring(0, equals);
         List<String> key =

@@ -75,8 +75,7 @@ final class InitCommand extends StoreCommand {
 
     @Override
     void run(Output out) {
-        List<ChildDeclaration> declared =
-                children.stream().map(ChildDeclaration::parse).toList();
+        List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         String url = url();
         Protoc protoc = new Protoc(terminal().environment());
         FileDescriptorSet set = new SchemaFiles(protoc).read(files, includes);

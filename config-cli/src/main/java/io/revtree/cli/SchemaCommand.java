@@ -116,8 +116,7 @@ final class SchemaCommand extends StoreCommand {
         if (folder == null ? withService : !names.isEmpty() || output != null) {
             throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
         }
-        List<ChildDeclaration> declared =
-                children.stream().map(ChildDeclaration::parse).toList();
+        List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         Schema stored;
         try (OpenTree tree = openToRead()) {
             stored = tree.root().head().schema();

@@ -16,10 +16,13 @@ final class SchemaFolder {
 
     private static final String SERVICE = "revtree/v1/tree.proto";
 
+    /** The first line of each file, by which the next run knows that it may replace it. */
+    private static final String MARK = "// Written by revtree schema --dir, which replaces it.\n";
+
     private SchemaFolder() {}
 
     /**
-     * Writes files, and replaces those that exist. Protobuf's own files are left out: every compiler has them, and code
+     * Writes files, and replaces those that it wrote before. Protobuf's own files are left out: every compiler has them, and code
      * that is generated from them would hide that of the runtime.
      *
      * @param texts the content of the files by their names
@@ -38,17 +41,29 @@ final class SchemaFolder {
                 throw new CommandFault("the schema has a file " + name + ", which would lie outside " + folder
                         + "; --descriptor-set FILE writes all files");
             }
+            if (isOfSomebodyElse(top.resolve(name))) {
+                throw new CommandFault(folder.resolve(name) + " was not written by this command, and would lose its"
+                        + " comments; give --dir another folder, or remove the file");
+            }
         }
         files.forEach((name, text) -> {
             Path file = top.resolve(name);
             try {
                 Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                Files.writeString(file, text);
+                Files.writeString(file, MARK + text);
             } catch (IOException e) {
                 throw new CommandFault(folder.resolve(name) + " cannot be written: " + Text.reason(e), e);
             }
         });
         return files.keySet();
+    }
+
+    private static boolean isOfSomebodyElse(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return !new String(in.readNBytes(MARK.length()), StandardCharsets.UTF_8).startsWith(MARK.strip());
+        } catch (IOException e) {
+            return false; // it is absent, or the attempt to write it names the cause
+        }
     }
 
     private static String service() {

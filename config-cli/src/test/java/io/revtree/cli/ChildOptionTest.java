@@ -66,6 +66,12 @@ class ChildOptionTest {
     }
 
     @Test
+    void twoKeysForOneFieldAreRefused() {
+        init("Root.resources", "Resources.listeners=name", "Resources.listeners")
+                .fails(2, "two keys");
+    }
+
+    @Test
     void aChildThatNoChildrenCanLeadToIsNotReachable() {
         init("Routes.hosts").fails(1, "lab.Routes.hosts", "not reachable from the root");
         init("Pool.filters=name").fails(1, "lab.Pool.filters", "not reachable from the root");

@@ -146,6 +146,18 @@ class SchemaFolderTest {
     }
 
     @Test
+    void itsOwnFilesAreReplacedAndSourcesAreNot() {
+        String source = "syntax = 'proto3'; message Root {} // why";
+        Path plain = revtree.file("sources/plain.proto", source);
+        revtree.run("init", "--schema", plain.toString(), "--root", "Root").commit();
+
+        revtree.run("schema", "--dir", out.toString()).succeeds();
+        revtree.run("schema", "--dir", out.toString()).succeeds();
+        revtree.run("schema", "--dir", folder.resolve("sources").toString()).fails(1, "plain.proto", "another folder");
+        assertThat(plain).hasContent(source);
+    }
+
+    @Test
     void aFileWhoseNameLeavesTheFolderIsRefused() throws IOException {
         FileDescriptorSet.Builder set = FileDescriptorSet.newBuilder();
         set.addFileBuilder().setName("../outside.proto").addMessageTypeBuilder().setName("Root");
