@@ -187,6 +187,8 @@
                   <groupId>org.webjars.npm</groupId>
                   <artifactId>lit-html</artifactId>
                   <version>${version.lit-html}</version>
+                  <!-- Otherwise a marker outside the folder of classes decides, also if that folder was deleted. -->
+                  <overWrite>true</overWrite>
                   <includes>**/lit-html.js,**/LICENSE</includes>
                   <excludes>**/development/**,**/node/**</excludes>
                   <fileMappers>
