@@ -35,6 +35,8 @@ interface Changes {
 interface Conflict {
   path: string;
   field?: string;
+  /** The members of the oneof that the field belongs to. */
+  oneof?: string[];
   base?: Values;
   ours?: Values;
   theirs?: Values;

@@ -40,6 +40,22 @@ interface Seen {
   commit: Commit | null;
   /** The id of the newest commit when the place was read. Changes are made from this state. */
   head: string;
+  /** The tags of the place in that state; null for a user who cannot change it. */
+  tags: Tags | null;
+}
+
+/** The entity tags of a place: for its own fields, and with everything below it. */
+interface Tags {
+  own: string | null;
+  whole: string | null;
+}
+
+/** Where an edit is made. */
+interface Target {
+  path: string;
+  base: string;
+  /** The fields of the node in the base commit, if they are not those that the user has seen. */
+  values?: Values;
 }
 
 /** A POST that makes a commit. */
@@ -55,6 +71,8 @@ interface Proposal {
   action: string;
   /** The suggested message of the commit. */
   message: string;
+  /** The place that is changed, if the change is made from a state that the user has seen. */
+  seen?: Seen;
   /** The names of the two sides of a conflict: the branch, and this change. */
   sides: [string, string];
   /** Returns the request for the id of the newest commit. */

@@ -152,8 +152,10 @@ final class History {
         ConfigSnapshot state = tree.state(call);
         String path = call.parameters().required("path");
         boolean isFirstParent = call.parameters().flag("first_parent");
+        boolean hasCleared = call.parameters().flag("cleared");
         call.parameters().refuseOthers();
-        return isFirstParent ? state.firstParentBlame(path) : state.blame(path);
+        SortedMap<String, Commit> blame = isFirstParent ? state.firstParentBlame(path) : state.blame(path);
+        return hasCleared ? ClearedParts.addTo(blame, tree.root(), state, path) : blame;
     }
 
     /** Returns the nodes that match {@code pattern} and each {@code where}, behind the path {@code after}. */

@@ -125,11 +125,27 @@ final class TreeJson {
             out.name("path").value(conflict.path());
             if (!conflict.field().isEmpty()) {
                 out.name("field").value(conflict.field());
+                oneof(out, conflict);
             }
             side(out, "base", conflict.base());
             side(out, "ours", conflict.ours());
             side(out, "theirs", conflict.theirs());
             out.endObject();
+        }
+        out.endArray();
+    }
+
+    /** Writes the member {@code oneof} if the field of a conflict belongs to a oneof of its node. */
+    private static void oneof(JsonWriter out, Conflict conflict) throws IOException {
+        Message node = conflict.ours();
+        FieldDescriptor field =
+                node == null ? null : node.getDescriptorForType().findFieldByName(conflict.field());
+        if (field == null || field.getRealContainingOneof() == null) {
+            return;
+        }
+        out.name("oneof").beginArray();
+        for (FieldDescriptor member : field.getRealContainingOneof().getFields()) {
+            out.value(member.getName());
         }
         out.endArray();
     }

@@ -2,13 +2,20 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Collected;
+import io.revtree.Pruned;
+import io.revtree.Retention;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Note;
 import io.revtree.examples.access.Port;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.WebElement;
 
 /** The page makes each change from the state that its user saw, and never overwrites a colleague's commit unasked. */
 class PageConcurrencyIT {
@@ -127,6 +134,70 @@ class PageConcurrencyIT {
             browser.preview();
             browser.find("dialog label", "Take your change").click();
             browser.find("dialog .before", "theirs");
+        }
+    }
+
+    @Test
+    void editsOfDifferentFieldsOfAChildWithoutAKeyAreBothKept() {
+        network.root.add("/notes", Note.newBuilder().setText("first").build());
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go("/tree/notes/0?edit");
+            browser.fill("by", "me");
+            colleaguePatches("/tree/notes/0", "{\"text\": \"theirs\"}");
+            assertThat(browser.preview().getText()).doesNotContain("Both sides");
+            browser.commit();
+            assertThat(network.root.refresh().get("/notes/0", Note.class))
+                    .extracting(Note::getBy, Note::getText)
+                    .containsExactly("me", "theirs");
+
+            browser.go("/tree/notes/0?edit");
+            browser.fill("by", "myself");
+            colleaguePatches("/tree/notes/0", "{\"text\": \"again\"}");
+            network.root.add("/notes", Note.newBuilder().setText("added").build());
+            browser.preview();
+            List<WebElement> sides = browser.all("dialog .pairs td");
+            assertThat(sides.get(0).getText()).contains("again", "added");
+            assertThat(sides.get(1).getText()).contains("myself", "theirs").doesNotContain("added");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPruneStopsOnlyTheChangeOfAPlaceThatOthersChanged(boolean isCollected) {
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go(DEVICE + "?edit");
+            browser.fill("vlan", "43");
+            commitAndPrune("/tree", "{\"operator\": \"one\"}", isCollected);
+            browser.find("form.fields button.main").click();
+            assertThat(browser.find("dialog[open], output:not(:empty)").getText())
+                    .contains("43", "Save");
+            commitAndPrune("/tree", "{\"operator\": \"two\"}", isCollected);
+            browser.commit();
+            assertThat(device().getVlan()).isEqualTo(43);
+
+            browser.go(DEVICE + "?edit");
+            browser.fill("vlan", "44");
+            commitAndPrune(DEVICE, "{\"vlan\": 45}", isCollected);
+            browser.find("form.fields button.main").click();
+            assertThat(browser.find("output:not(:empty)").getText()).contains("/devices/olt-01 has changed", "reload");
+            assertThat(browser.find("[name=vlan]").getDomProperty("value")).isEqualTo("44");
+            assertThat(device().getVlan()).isEqualTo(45);
+
+            browser.find("form.fields button", "Cancel").click();
+            browser.find("main button", "Remove").click();
+            browser.find("dialog[open]");
+            commitAndPrune("/tree", "{\"operator\": \"three\"}", isCollected);
+            browser.commit();
+            assertThat(network.root.refresh().exists("/devices/olt-01")).isFalse();
+        }
+    }
+
+    private void commitAndPrune(String path, String patch, boolean isCollected) {
+        colleaguePatches(path, patch);
+        Retention latest = Retention.latestAndTagged();
+        Pruned unusedPruned = network.root.prune(isCollected ? latest.grace(Duration.ZERO) : latest);
+        if (isCollected) {
+            Collected unusedCollected = network.root.collectGarbage();
         }
     }
 

@@ -6,6 +6,8 @@ import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** The forms of the page: their controls, their errors, and input that is not saved yet. */
 class PageFormsIT {
@@ -67,6 +69,55 @@ class PageFormsIT {
                     {"id":"a","length":120,"item":7,"serials":["9007199254740993"],"extra":{"none":null},\
                     "losses":[-0.0,1.0E300],"spares":[{"serials":["18446744073709551615"]}]}""");
             assertThat(site.root.head().commit().message()).isEqualTo("Set item, serials, extra of /cables/a");
+        }
+    }
+
+    @Test
+    void lineEndsAreKeptAndValuesOfDifferentTypesLookDifferent() throws IOException {
+        add("""
+                {"id": "a", "elements": "a\\r\\nb\\nc\\r\\n", "url": "x\\ry\\r\\n", "extra": {"a": 8080, "b": null, "c": []}}""");
+        try (Browser browser = Browser.open(site.server, false)) {
+            browser.go("/tree/cables/a?edit");
+            browser.find("[name=elements]").sendKeys(Keys.chord(Keys.CONTROL, Keys.END), "d\ne");
+            browser.fill("extra", "{\"a\": \"8080\", \"b\": \"\", \"c\": {}}");
+            browser.preview();
+            assertThat(browser.all("dialog dd"))
+                    .map(WebElement::getText)
+                    .containsExactly("8080", "null", "[]", "\"8080\"", "\"\"", "{}");
+            browser.commit();
+
+            assertThat(cable("a")).contains("\"a\\r\\nb\\nc\\r\\nd\\r\\ne\"", "\"x\\ry\\r\\n\"");
+        }
+    }
+
+    @Test
+    void aConflictShowsTheMemberOfAOneofThatEachSideHas() {
+        add("{\"id\": \"a\", \"url\": \"first\"}");
+        try (Browser browser = Browser.open(site.server, false)) {
+            browser.go("/tree/cables/a?edit");
+            browser.fill("url", "mine");
+            site.patch("/v1/tree/cables/a", "{\"socket\": \"theirs\"}");
+            browser.preview();
+
+            assertThat(browser.all("dialog .pairs tbody tr"))
+                    .map(WebElement::getText)
+                    .containsExactly("url not set mine", "socket theirs not set");
+        }
+    }
+
+    @Test
+    void aSubMessageIsPutBackToItsValueBeforeAPartWasCleared() throws IOException {
+        add("{\"id\": \"a\", \"twin\": {\"length\": 1, \"item\": 2}}");
+        site.patch("/v1/tree/cables/a", "{\"twin\": {\"length\": 5}}");
+        site.patch("/v1/tree/cables/a?message=cleared", "{\"twin\": {\"item\": null}}");
+        site.patch("/v1/tree/cables/a", "{\"length\": 9}");
+        try (Browser browser = Browser.open(site.server, false)) {
+            browser.go("/tree/cables/a");
+            assertThat(browser.find("main tr", "twin").getText()).contains("cleared");
+            browser.find("button[aria-label='Put back twin']").click();
+            browser.commit();
+
+            assertThat(cable("a")).contains("\"twin\":{\"length\":5,\"item\":2}");
         }
     }
 

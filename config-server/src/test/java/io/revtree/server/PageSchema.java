@@ -54,7 +54,11 @@ final class PageSchema {
                       field { name: "delay" number: 8 type: TYPE_MESSAGE type_name: ".google.protobuf.Duration" }
                       field { name: "extra" number: 9 type: TYPE_MESSAGE type_name: ".google.protobuf.Struct" }
                       field { name: "losses" number: 10 label: LABEL_REPEATED type: TYPE_DOUBLE }
-                      field { name: "spares" number: 11 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".Cable" } }
+                      field { name: "spares" number: 11 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".Cable" }
+                      field { name: "url" number: 12 type: TYPE_STRING oneof_index: 0 }
+                      field { name: "socket" number: 13 type: TYPE_STRING oneof_index: 0 }
+                      field { name: "twin" number: 14 type: TYPE_MESSAGE type_name: ".Cable" }
+                      oneof_decl { name: "target" } }
                     """, annotations, FileDescriptorProto.class);
             FileDescriptor[] imports = {
                 Options.getDescriptor(),

@@ -81,6 +81,18 @@ export async function send(method, url, {body, conditions} = {}) {
 export const get = (url, parameters = {}) => send('GET', withQuery(url, parameters));
 
 /**
+ * Returns the entity tag of a resource without reading its content; 'absent' if there is no such resource.
+ * @param {string} url
+ * @param {Query} parameters
+ */
+export async function tagOf(url, parameters) {
+  const {response} = await exchange(withQuery(url, parameters), {method: 'HEAD', headers: {'If-None-Match': '*'}});
+  if (response.status === 404) return 'absent';
+  if (response.status >= 400) throw refusal(response.status);
+  return response.headers.get('ETag');
+}
+
+/**
  * Returns the id of the newest commit.
  * @returns {Promise<string>}
  */

@@ -60,7 +60,7 @@ async function nodes(a, b, from, to) {
   const different = differing(left, right);
   const equal = Object.keys(left).filter((name) => !different.includes(name));
   /** @param {string} name */
-  const row = (name) => html`<tr><th scope="row">${name}</th><td>${shown(left[name])}</td><td>${shown(right[name])}</td></tr>`;
+  const row = (name) => html`<tr><th scope="row">${name}</th><td>${shown(left[name], right[name])}</td><td>${shown(right[name], left[name])}</td></tr>`;
   /** @param {string[]} names */
   const table = (names) => html`<table class="pairs"><thead><tr><th>Field</th><th><bdi>${a}</bdi></th><th><bdi>${b}</bdi></th></tr></thead><tbody>${names.map(row)}</tbody></table>`;
   return html`<div class="panel">${different.length ? table(different) : html`<p class="empty">All fields are equal.</p>`}

@@ -1,6 +1,7 @@
 // Changes to a node, as proposals for the user to see before they are made. Each is made from the state that the user has
 // seen, and the server merges it with the commits since. The suggested messages have no values, which may be secrets.
 import {withQuery} from './api.js';
+import {baseOf} from './bases.js';
 import * as places from './places.js';
 import {follow} from './positions.js';
 
@@ -8,26 +9,47 @@ import {follow} from './positions.js';
 const SIDES = ['the other change', 'your change'];
 
 /**
+ * An edit of a place.
+ * @typedef {object} Edit
+ * @property {'put' | 'add' | 'remove'} op
+ * @property {Values} [values] the fields that the user has seen
+ * @property {Values} [changed] the new values; undefined clears a field
+ */
+
+/**
  * Proposes one edit at a place. Resolves to the commit with the path that the place has then, or to null if there is none.
  * @param {Page} page
  * @param {Seen} seen
- * @param {{op: string, value?: Values}} edit
+ * @param {Edit} edit
  * @param {Pick<Proposal, 'title' | 'action' | 'message'>} texts
  */
 async function propose(page, seen, edit, texts) {
   let path = seen.place.path;
   const made = await page.propose({
     ...texts,
+    seen,
     sides: SIDES,
     async request(newest) {
-      const target = await follow(seen, newest);
+      const target = await targetOf(seen, edit, newest);
       path = target.path;
-      // A new child replaces nothing, unless it is added below a position.
-      const base = edit.op === 'add' && !seen.place.list ? newest : target.base;
-      return {url: '/v1/commits', body: {base, edits: [{...edit, path}]}};
+      const value = edit.changed && {...target.values ?? edit.values, ...edit.changed};
+      return {url: '/v1/commits', body: {base: target.base, edits: [{op: edit.op, path, value}]}};
     },
   });
   return made && {path, changes: made.changes};
+}
+
+/**
+ * @param {Seen} seen
+ * @param {Edit} edit
+ * @param {string} newest
+ * @returns {Promise<Target>}
+ */
+async function targetOf(seen, {op, changed = {}}, newest) {
+  const {path, list} = seen.place;
+  // A new child replaces nothing, unless it is added below a position.
+  const base = op === 'add' && !list ? newest : await baseOf(seen, newest, op === 'put' ? 'own' : 'whole');
+  return base === newest ? {path, base} : follow(seen, newest, op === 'put' ? Object.keys(changed) : null);
 }
 
 /**
@@ -35,11 +57,12 @@ async function propose(page, seen, edit, texts) {
  * @param {Field[]} fields
  * @param {Values} values the fields that the user has seen
  * @param {Values} changed the new values; undefined clears a field
+ * @returns {Edit}
  */
 function put(fields, values, changed) {
   const chosen = fields.filter(({name, oneof}) => oneof && changed[name] !== undefined).map(({oneof}) => oneof);
   const rivals = fields.filter(({oneof}) => chosen.includes(oneof)).map(({name}) => [name, undefined]);
-  return {op: 'put', value: {...values, ...Object.fromEntries(rivals), ...changed}};
+  return {op: 'put', values, changed: {...Object.fromEntries(rivals), ...changed}};
 }
 
 /**
@@ -79,9 +102,9 @@ export function putBack(page, seen, values, field, earlier) {
  * @param {string} rev
  * @param {string} title
  */
-export const restore = (page, {place: {path}, head}, rev, title) => page.propose({
-  title, action: 'Put back', message: `Restore ${path}`, sides: SIDES,
-  request: () => ({url: withQuery('/v1/restore', {path, rev, base: head})}),
+export const restore = (page, seen, rev, title) => page.propose({
+  title, action: 'Put back', message: `Restore ${seen.place.path}`, seen, sides: SIDES,
+  request: async (newest) => ({url: withQuery('/v1/restore', {path: seen.place.path, rev, base: await baseOf(seen, newest, 'whole')})}),
 });
 
 /**
@@ -101,7 +124,7 @@ export const remove = (page, seen) => propose(page, seen, {op: 'remove'}, {
 export function add(page, seen, value) {
   const {path, fields} = seen.place;
   const key = fields.filter((field) => field.key).map(({name}) => value[name]).join(',');
-  return propose(page, seen, {op: 'add', value}, {
+  return propose(page, seen, {op: 'add', changed: value}, {
     title: `Add to ${places.title(path)}`, action: 'Add', message: `Add ${key && `${key} `}to ${path}`,
   });
 }

@@ -4,7 +4,7 @@ import {get, ifFound} from './api.js';
 import * as edits from './edits.js';
 import {hasShifted} from './positions.js';
 import {stateAt} from './steps.js';
-import {commitLink, shown, text} from './values.js';
+import {commitLink, differing, shown, text} from './values.js';
 
 /**
  * How a field got its value.
@@ -15,7 +15,7 @@ import {commitLink, shown, text} from './values.js';
  */
 
 /**
- * Returns the origins of a node's fields by their names. For a sub-message, it is that of its newest part.
+ * Returns the origins of a node's fields by their names. For a sub-message, it is that of the part that was set or cleared last.
  * @param {Place} place
  * @param {string} at
  * @returns {Promise<Map<string, Origin>>}
@@ -24,7 +24,7 @@ export async function originsOf(place, at) {
   const {path} = place;
   /** @type {(more: Query) => Promise<Record<string, Commit>>} */
   const blame = async (more) => (await ifFound(get('/v1/blame', {path, at, ...more})))?.fields ?? {};
-  const here = await blame({first_parent: 'true'});
+  const here = await blame({first_parent: 'true', cleared: 'true'});
   const authors = Object.values(here).some((commit) => commit.parents.length > 1) ? await blame({}) : here;
   const oldestFirst = Object.keys(here).sort((one, other) => here[one].sequence - here[other].sequence);
   const newestParts = new Map(oldestFirst.map((part) => [part.split('.')[0], part]));
@@ -66,7 +66,7 @@ export function fields(page, seen, {values, now, origins, changed}) {
     const origin = origins.get(name);
     const earlier = seen.at ? values : origin?.before;
     const old = text(earlier?.[name]);
-    const canPutBack = earlier && now && !field.key && !field.access && page.canWrite() && old !== text(now[name]);
+    const canPutBack = earlier && now && !field.key && !field.access && page.canWrite() && differing(earlier, now).includes(name);
     return html`<tr class="${changed.includes(name) ? 'flash' : ''} ${origin?.before ? '' : 'first'}">
       <th scope="row">${name}</th>
       <td>${shown(values[name])}${now && text(now[name]) !== text(values[name]) ? html` <small>${typeof now[name] === 'object' ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small>` : nothing}</td>

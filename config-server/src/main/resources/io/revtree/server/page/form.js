@@ -126,7 +126,23 @@ function submitLine(event) {
  * @returns {Values}
  */
 const changedValues = (fields) =>
-  Object.fromEntries(controls().flatMap((control, i) => (isChanged(control) ? [[fields[i].name, valueOf(fields[i], control.value)]] : [])));
+  Object.fromEntries(controls().flatMap((control, i) => (isChanged(control) ? [[fields[i].name, valueOf(fields[i], textOf(control))]] : [])));
+
+/**
+ * Returns the text of a control with the line ends that it was given, all of which a browser turns into LF. A new or changed
+ * line ends like the line before it.
+ * @param {Control} control
+ */
+function textOf(control) {
+  const given = [...(control.dataset.given ?? '').matchAll(/([^\r\n]*)(\r\n?|\n|$)/g)].filter(([, , end]) => end);
+  let end = given[0]?.[2] ?? '\n';
+  return control.value.split('\n').map((line, i, lines) => {
+    if (i === lines.length - 1) return line;
+    const same = given.findIndex((one) => one[1] === line);
+    if (same >= 0) [[, , end]] = given.splice(same, 1);
+    return line + end;
+  }).join('');
+}
 
 /**
  * Returns the value for a text. A number stays a text, which the server reads with all its digits.

@@ -2,6 +2,8 @@
 import {get} from './api.js';
 import {toJson} from './json.js';
 import * as places from './places.js';
+import {stateAt} from './steps.js';
+import {differing} from './values.js';
 
 /**
  * Returns the position in a path, and the children of its container in two commits, as texts. Returns null if the path has
@@ -22,22 +24,28 @@ async function listChange({path, list}, from, to) {
 }
 
 /**
- * Returns the path and the base commit for a change of a place that the user has seen. A merge takes a container without
- * keys for one value, so that all changes in it conflict. A child that others have not changed is therefore edited in the
- * newest state, at the position that it has there.
+ * Returns the target for a change of a place that the user has seen. A merge takes a container without keys for one value,
+ * so that all changes in it conflict. A child is therefore edited in the newest state if others have not changed it, at the
+ * position that it has there, or if they have changed only other fields of it and no other child.
  * @param {Seen} seen
  * @param {string} newest
- * @returns {Promise<{path: string, base: string}>}
+ * @param {string[] | null} fields the fields that the change sets or clears; null if it concerns the whole place
+ * @returns {Promise<Target>}
  */
-export async function follow({place, head}, newest) {
+export async function follow({place, head}, newest, fields) {
   const asSeen = {path: place.path, base: head};
   const change = await listChange(place, head, newest);
   if (!change) return asSeen;
   const {position, below, before, after} = change;
   // Equal children are told apart by their order, which is certain only if none of them came or went.
   const [from, to] = [before, after].map((children) => children.flatMap((child, i) => (child === before[position] ? [i] : [])));
-  if (!from.length || from.length !== to.length) return asSeen;
-  return {path: [place.list, to[from.indexOf(position)], ...below].join('/'), base: newest};
+  if (from.length && from.length === to.length) return {path: [place.list, to[from.indexOf(position)], ...below].join('/'), base: newest};
+
+  const isInPlace = from.length === 1 && before.length === after.length && before.every((child, i) => i === position || child === after[i]);
+  if (!fields || below.length || !isInPlace) return asSeen;
+  const theirs = differing(JSON.parse(before[position]), JSON.parse(after[position]));
+  const values = theirs.some((name) => fields.includes(name)) ? null : await stateAt(place.path, newest);
+  return values ? {path: place.path, base: newest, values} : asSeen;
 }
 
 /**

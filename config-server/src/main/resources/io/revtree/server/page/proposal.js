@@ -1,7 +1,8 @@
 // Shows a change before it is made, asks for a message, and decides conflicts.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, newest, Problem, send, withQuery} from './api.js';
-import {choices, pathsOf} from './conflicts.js';
+import {explained} from './bases.js';
+import {choices, isAboutChildren, pathsOf} from './conflicts.js';
 import {element, entered, submitted} from './dom.js';
 import {changes} from './values.js';
 
@@ -15,6 +16,7 @@ const TRIES = 3;
  * @property {Write} request the request with the choices. They are bound to the commit that was the newest one, so they replace
  *     no value that the user has not seen
  * @property {Conflict[]} conflicts all conflicts, also those that are decided
+ * @property {Change[]} lists the changes of containers without keys if the change wins all conflicts
  * @property {Preview | null} result the change; null while a conflict is not decided
  */
 
@@ -25,25 +27,48 @@ const extended = ({url, body}, more) => ({url: withQuery(url, more), body});
 const post = ({url, body}, more) => send('POST', withQuery(url, more), {body});
 
 /**
- * Requests two previews: one with all conflicts, one with the choices.
+ * Returns the changes of containers without keys if a request wins all its conflicts. A conflict lacks their children.
+ * @param {Write} request
+ * @param {Conflict[]} conflicts
+ */
+async function listsOf(request, conflicts) {
+  if (!conflicts.some(isAboutChildren)) return [];
+  try {
+    const taken = await post(request, {take: pathsOf(conflicts).map((path) => `theirs:${path}`), dry_run: 'true'});
+    return taken.changes.filter(({kind}) => kind === 'LIST');
+  } catch (problem) {
+    if (asProblem(problem).isPassing) throw problem;
+    return []; // other choices may be valid
+  }
+}
+
+/**
+ * Requests the previews: one with all conflicts, one with the choices.
  * @param {Proposal} change
  * @param {Map<string, Side>} chosen
  * @returns {Promise<Plan>}
  */
-async function planOf(change, chosen, tries = TRIES) {
+async function previews(change, chosen, tries = TRIES) {
   const onto = await newest();
   const undecided = extended(await change.request(onto), {onto});
   const open = await post(undecided, {dry_run: 'true'});
-  const paths = pathsOf(open.conflicts);
+  const {conflicts} = open;
+  const lists = await listsOf(undecided, conflicts);
+  const paths = pathsOf(conflicts);
   // A choice also holds for the nodes below its path, so none is sent before each node has its own.
-  if (!paths.every((path) => chosen.has(path))) return {request: undecided, conflicts: open.conflicts, result: null};
+  if (!paths.every((path) => chosen.has(path))) return {request: undecided, conflicts, lists, result: null};
   const request = extended(undecided, {take: paths.map((path) => `${chosen.get(path)}:${path}`)});
   const result = paths.length ? await post(request, {dry_run: 'true'}) : open;
-  if (!result.conflicts.length) return {request, conflicts: open.conflicts, result};
+  if (!result.conflicts.length) return {request, conflicts, lists, result};
   // Conflicts that are left come from a commit after onto.
-  if (tries > 1) return planOf(change, chosen, tries - 1);
+  if (tries > 1) return previews(change, chosen, tries - 1);
   throw new Problem(409, `Others keep changing ${result.conflicts[0].path}. Cancel, and try again later.`);
 }
+
+/** @type {(change: Proposal, chosen: Map<string, Side>) => Promise<Plan>} */
+const planOf = (change, chosen) => previews(change, chosen).catch((problem) => {
+  throw change.seen ? explained(change.seen, problem) : problem;
+});
 
 /**
  * Proposes a change. Only a change that the user has seen is committed: if others alter it meanwhile, the user sees the new
@@ -97,10 +122,12 @@ export async function proposal(page, change) {
   const commit = async (message) => {
     const seen = () => element('.plan', dialog)?.textContent;
     const before = seen();
-    const {request} = planned;
+    const shown = planned;
     await plan();
     draw();
     if (seen() !== before) return OVERTAKEN;
+    // Choices stay bound to the commit in which they were made. Without them, that commit is not needed, and may be pruned.
+    const {request} = shown.conflicts.length ? shown : planned;
     try {
       made = await post(request, {message});
     } catch (problem) {
@@ -117,11 +144,11 @@ export async function proposal(page, change) {
   };
 
   const view = () => {
-    const {result, conflicts} = planned;
+    const {result, conflicts, lists} = planned;
     return html`<form @submit=${submit}>
     <h1 id="proposal-title">${change.title}</h1>
     <div class="plan">
-    ${conflicts.length ? html`${choices(conflicts, change.sides, chosen, choose)}<h2>The change</h2>` : nothing}
+    ${conflicts.length ? html`${choices(conflicts, lists, change.sides, chosen, choose)}<h2>The change</h2>` : nothing}
     ${result ? changes(result.changes, result.change_count, false) : html`<p class="empty panel">Choose above, and see it here.</p>`}
     </div>
     <div class="decision">

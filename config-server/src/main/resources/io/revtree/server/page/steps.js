@@ -1,6 +1,7 @@
 // The history of a node: what each commit changed in its fields.
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
+import {toJson} from './json.js';
 import * as places from './places.js';
 import {commitLink, differing, text} from './values.js';
 
@@ -53,7 +54,7 @@ export async function statesOf(path, commits, which) {
  */
 function differences(before, after, prefix = '') {
   /** @param {unknown} value */
-  const isObject = (value) => typeof value === 'object' && !Array.isArray(value);
+  const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
   return differing(before, after).flatMap((name) => {
     const [from, to] = [before[name], after[name]];
     return isObject(from ?? to) && isObject(to ?? from)
@@ -63,7 +64,11 @@ function differences(before, after, prefix = '') {
 }
 
 /** @param {Difference} difference */
-const step = ([name, from, to]) => html`${name} <del>${text(from) || 'unset'}</del> → <ins>${text(to) || 'unset'}</ins>`;
+function step([name, from, to]) {
+  /** @param {unknown} value */
+  const side = (value) => (value === undefined ? 'unset' : (text(from) !== text(to) && text(value)) || toJson(value));
+  return html`${name} <del>${side(from)}</del> → <ins>${side(to)}</ins>`;
+}
 
 /**
  * Shows the first changes of a commit, each with the place that it changed. Descendants of added or removed nodes are left out.

@@ -3,6 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound, newest} from './api.js';
 import * as places from './places.js';
 import * as edits from './edits.js';
+import {tagsOf} from './bases.js';
 import {container} from './container.js';
 import {fields, originsOf} from './fields.js';
 import {form} from './form.js';
@@ -22,7 +23,7 @@ export async function treeView(page, url, isUpdate) {
   const at = url.searchParams.get('at') ?? '';
   const [place, commit, head] = await Promise.all([get('/v1/schema', {path, at}), commitAt(at), newest()]);
   /** @type {Seen} */
-  const seen = {place, at, commit, head};
+  const seen = {place, at, commit, head, tags: page.canWrite() ? await tagsOf(place, head) : null};
   return {
     title: places.title(path),
     pattern: at ? '' : places.child(path, place.container ? '*' : '**'),

@@ -1,5 +1,6 @@
 // How values, times and changes are shown.
 import {html, nothing} from './lit/lit-html.js';
+import {toJson} from './json.js';
 import * as places from './places.js';
 
 /** @type {[number, Intl.RelativeTimeFormatUnit][]} */
@@ -34,16 +35,24 @@ export function text(value) {
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
+/** @param {unknown} value */
+const typeOf = (value) => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
+
 /**
- * Shows the value of a field.
- * @param {unknown} value
+ * Shows the value of a field. It is written as JSON where it would be invisible, or could look like the other value.
+ * @param {any} value
+ * @param {any} [other] the value that it is compared with
  * @returns {unknown}
  */
-export function shown(value) {
-  if (value === undefined || value === null || value === '') return html`<span class="unset">not set</span>`;
+export function shown(value, other) {
+  if (value === undefined) return html`<span class="unset">not set</span>`;
+  const isEmpty = value === null || value === '' || (typeof value === 'object' && !Object.keys(value).length);
+  if (isEmpty || (other !== undefined && typeOf(other) !== typeOf(value))) return html`<span class="value">${toJson(value)}</span>`;
   if (typeof value !== 'object') return html`<span class="value">${String(value)}</span>`;
-  if (Array.isArray(value)) return html`<ul class="list">${value.map((item) => html`<li>${shown(item)}</li>`)}</ul>`;
-  return html`<dl class="entries">${Object.entries(value).map(([key, inner]) => html`<div><dt>${key || places.EMPTY_KEY}</dt><dd>${shown(inner)}</dd></div>`)}</dl>`;
+  /** @param {string | number} key */
+  const inner = (key) => shown(value[key], other && Object.hasOwn(other, key) ? other[key] : undefined);
+  if (Array.isArray(value)) return html`<ul class="list">${value.map((item, i) => html`<li>${Array.isArray(item) ? shown(toJson(item)) : inner(i)}</li>`)}</ul>`;
+  return html`<dl class="entries">${Object.keys(value).map((key) => html`<div><dt>${key || places.EMPTY_KEY}</dt><dd>${inner(key)}</dd></div>`)}</dl>`;
 }
 
 /** @param {Commit} commit */
@@ -62,7 +71,7 @@ export const commitLink = (commit) =>
  * @param {Values | null} after
  */
 export const differing = (before, after) =>
-  [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter((name) => text(before?.[name]) !== text(after?.[name]));
+  [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter((name) => toJson(before?.[name]) !== toJson(after?.[name]));
 
 const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'changed'};
 
@@ -84,21 +93,26 @@ export function changes(list, count = list.length, isLinked = true) {
 
 /** @param {Change} change */
 function fields(change) {
-  const {kind, before, after} = change.kind === 'LIST' ? {...change, ...itemsThatDiffer(change)} : change;
-  const names = kind === 'UPDATE'
+  const {kind, before, after} = change;
+  const names = kind === 'UPDATE' || kind === 'LIST'
     ? [...new Set(change.fields.map((field) => field.split('.')[0]))]
     : Object.keys(after ?? before ?? {});
-  return html`<table><tbody>${names.map(
-    (field) => html`<tr><th scope="row">${field}</th>
-      ${kind === 'ADD' ? nothing : html`<td class="before">${shown(before?.[field])}</td>`}
-      ${kind === 'REMOVE' ? nothing : html`<td class="after">${shown(after?.[field])}</td>`}</tr>`)}</tbody></table>`;
+  /** @param {string} name */
+  const row = (name) => {
+    const [old, now] = kind === 'LIST' ? itemsThatDiffer(change) : [shown(before?.[name], after?.[name]), shown(after?.[name], before?.[name])];
+    return html`<tr><th scope="row">${name}</th>
+      ${kind === 'ADD' ? nothing : html`<td class="before">${old}</td>`}
+      ${kind === 'REMOVE' ? nothing : html`<td class="after">${now}</td>`}</tr>`;
+  };
+  return html`<table><tbody>${names.map(row)}</tbody></table>`;
 }
 
 /**
- * Returns the states of a container without keys, without the children at its beginning and end that are equal in both.
+ * Shows both states of a container without keys, without the children at its beginning and end that are equal in both.
  * @param {Change} change
+ * @returns {[unknown, unknown]}
  */
-function itemsThatDiffer({fields: [name], before, after}) {
+export function itemsThatDiffer({fields: [name], before, after}) {
   const old = before?.[name] ?? [];
   const now = after?.[name] ?? [];
   const length = Math.min(old.length, now.length);
@@ -106,5 +120,7 @@ function itemsThatDiffer({fields: [name], before, after}) {
   while (start < length && text(old[start]) === text(now[start])) start++;
   let end = 0;
   while (end < length - start && text(old.at(-1 - end)) === text(now.at(-1 - end))) end++;
-  return {before: {[name]: old.slice(start, old.length - end)}, after: {[name]: now.slice(start, now.length - end)}};
+  const [from, to] = [old, now].map((items) => items.slice(start, items.length - end));
+  const none = html`<span class="unset">no entry</span>`;
+  return [from.length ? shown(from, to) : none, to.length ? shown(to, from) : none];
 }
