@@ -96,7 +96,7 @@ class EditedFileTest {
         for (String key : List.of("a  ", "a\u2003", "a%20")) {
             revtree.run("add", "/devices", "id=" + key, "vlan=1").commit();
             String path = "/devices/" + key.replace("%", "%25");
-            assertThat(edit("sed -i 's/: 1/: 7/; s/ *$//' \"$1\"", path, "--format", "yaml", "--dry-run")
+            assertThat(edit("sed -i 's/vlan: 1/vlan: 7/; s/ *$//' \"$1\"", path, "--format", "yaml", "--dry-run")
                             .code())
                     .isZero();
             edit("true", "--resume", left().get(0).toString()).commit();
