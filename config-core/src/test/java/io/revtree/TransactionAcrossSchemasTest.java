@@ -76,16 +76,20 @@ class TransactionAcrossSchemasTest {
             try (ConfigRoot first = ConfigRoot.builder(store, OLDER).create(node(OLDER, "", random))) {
                 first.transactVoid(transaction -> edit(transaction, random));
                 first.branch("ahead", "main");
+                try (ConfigRoot ahead =
+                        ConfigRoot.builder(store, NEWER).branch("ahead").load()) {
+                    ahead.add("/keyed", node(NEWER, "brought", random));
+                    ahead.add("/keyed/brought/added", node(NEWER, "unknown at first", random));
+                }
+                first.restore("/keyed/brought", "ahead");
             }
             try (ConfigRoot newer = ConfigRoot.builder(store, NEWER).load();
                     ConfigRoot root = followsSchemas
                             ? ConfigRoot.load(store)
                             : ConfigRoot.builder(store, NEWER).load();
                     ConfigTransaction transaction = root.begin()) {
-                newer.branch("ahead").put("/keyed/brought", node(NEWER, "brought", random));
-                newer.branch("ahead").add("/keyed/brought/added", node(NEWER, "unknown at first", random));
                 edit(transaction, random);
-                transaction.restore("/keyed/brought", "ahead");
+                transaction.update("/keyed/brought", node(OLDER, "brought", random));
                 newer.add("/added", node(NEWER, "meanwhile", random));
                 transaction.commit();
 

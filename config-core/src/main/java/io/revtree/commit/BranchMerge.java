@@ -12,6 +12,7 @@ import io.revtree.history.MergeBases;
 import io.revtree.history.PruneRetry;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
+import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import java.util.List;
 import java.util.function.Function;
@@ -85,7 +86,8 @@ public final class BranchMerge implements CommitAttempt {
         if (bases.get(0).id().equals(from.id())) {
             return new BranchUpdate.Change(head.tree());
         }
-        Tree ourTree = into.treeOf(head, repository.context(repository.schemas().merged(ours.schema(), from.schema())));
+        BlobId schema = repository.schemas().merged(bases.get(0).schema(), ours.schema(), from.schema());
+        Tree ourTree = into.treeOf(head, repository.context(schema));
         List<Tree> baseTrees =
                 bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();
         MergePolicy policy = repository.settings().mergePolicy();
@@ -93,7 +95,8 @@ public final class BranchMerge implements CommitAttempt {
                 ThreeWayMerge.of(baseTrees, ourTree, theirs.in(ourTree.context()), policy, decide)
                         .orThrow()
                         .seal(),
-                from);
+                from,
+                schema);
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.revtree.commit;
 
 import io.revtree.history.CommitObject;
+import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
+import org.jspecify.annotations.Nullable;
 
 /** The update that a commit applies to a branch: a new commit, another schema, a merge or a fast-forward. */
 public sealed interface BranchUpdate {
@@ -12,12 +14,12 @@ public sealed interface BranchUpdate {
     /** Returns the same update with another tree. A fast-forward becomes a merge, since its commit has its own tree. */
     default BranchUpdate with(Tree other) {
         if (this instanceof Merge merge) {
-            return new Merge(other, merge.merged);
+            return new Merge(other, merge.merged, merge.schema);
         }
         if (this instanceof Upgrade) {
             return new Upgrade(other);
         }
-        return this instanceof FastForward forward ? new Merge(other, forward.to) : new Change(other);
+        return this instanceof FastForward forward ? new Merge(other, forward.to, null) : new Change(other);
     }
 
     /**
@@ -40,8 +42,9 @@ public sealed interface BranchUpdate {
      *
      * @param tree the tree of the commit
      * @param merged the second parent
+     * @param schema the schema of the commit; null if the second parent descends from the head
      */
-    record Merge(Tree tree, CommitObject merged) implements BranchUpdate {}
+    record Merge(Tree tree, CommitObject merged, @Nullable BlobId schema) implements BranchUpdate {}
 
     /**
      * Fast-forward to an existing commit that has the head among its first-parent ancestors.

@@ -66,9 +66,11 @@ final class Drafter {
         }
         // Collect the schema if it is a new one, and the objects that the base does not have.
         ObjectBatch batch = repository.newBatch();
-        BlobId schema = merged == null
-                ? repository.schemas().next(upgraded)
-                : repository.schemas().merged(parent.schema(), merged.schema());
+        BlobId schema = update instanceof BranchUpdate.Merge merge
+                ? Objects.requireNonNullElseGet(
+                        merge.schema(),
+                        () -> repository.schemas().next(merge.merged().schema()))
+                : repository.schemas().next(upgraded);
         if (!schema.equals(parent.schema())) {
             repository.schemas().collect(schema, batch);
             tree = tree.in(repository.context(schema), landed.get().tree());

@@ -6,6 +6,7 @@ import io.revtree.MergePolicy;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.history.CommitObject;
 import io.revtree.merge.ThreeWayMerge;
+import io.revtree.tree.HiddenChildren;
 import io.revtree.tree.Tree;
 import java.util.List;
 import java.util.function.Function;
@@ -56,7 +57,8 @@ public final class CommitPatch {
      * @throws io.revtree.MergeConflictException if conflicts are left
      */
     public Tree applyTo(Tree head, Function<Conflict, MergeChoice> decide) {
-        return ThreeWayMerge.of(List.of(before), head, after.in(head.context()), policy, decide)
+        Tree merged = ThreeWayMerge.of(List.of(before), head, after.in(head.context()), policy, decide)
                 .orThrow();
+        return HiddenChildren.refuse(head, merged, after.context());
     }
 }

@@ -2,6 +2,7 @@ package io.revtree.repository;
 
 import io.revtree.ConfigPath;
 import io.revtree.history.CommitObject;
+import io.revtree.tree.HiddenChildren;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.util.ArrayList;
@@ -27,10 +28,15 @@ public final class RestoreEdit {
      */
     public static UnaryOperator<Tree> of(
             Repository repository, ConfigPath path, CommitObject from, CommitObject newest, TreeContext context) {
-        Tree then = repository.tree(from).in(context);
+        Tree source = repository.tree(from);
+        Tree then = source.in(context);
         ConfigPath list = then.outermostList(path);
         List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest, then);
-        return tree -> tree.restore(path, then, between);
+        if (source == then) {
+            return tree -> tree.restore(path, then, between);
+        }
+        // The check needs the state before, which an edit in place would overwrite.
+        return tree -> HiddenChildren.refuse(tree, tree.shared().restore(path, then, between), source.context());
     }
 
     /** Returns the states of a container after a commit, oldest first; none if it is not in the log of the newest. */

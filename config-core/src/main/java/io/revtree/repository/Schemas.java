@@ -136,11 +136,13 @@ public final class Schemas {
     }
 
     /**
-     * Returns the schema that a merge links if its parents link these two: one that has everything that both have.
+     * Returns the schema that a merge links if its parents link these two: one that has everything that both have,
+     * and the changes that each has made since the merge base.
      *
+     * @param base the schema of the merge base
      * @throws SchemaMismatchException if neither the program's schema nor one of the two has
      */
-    public BlobId merged(BlobId ours, BlobId theirs) {
+    public BlobId merged(BlobId base, BlobId ours, BlobId theirs) {
         boolean needsProgram = isOwn || !isOrdered(ours, theirs);
         BlobId one = needsProgram ? withProgram(ours) : ours;
         BlobId other = needsProgram ? withProgram(theirs) : theirs;
@@ -154,13 +156,23 @@ public final class Schemas {
             throw new SchemaMismatchException(
                     "the schemas of the two sides contradict each other: " + String.join("; ", differences));
         }
-        if (their.replaces(mine)) {
-            their.checkKeepsNumbersOf(mine);
-            return combine(their, other, mine);
-        }
-        if (mine.extendsOrEquals(their)) {
-            mine.checkKeepsNumbersOf(their);
-            return combine(mine, one, their);
+        boolean canBeMine = mine.extendsOrEquals(their);
+        boolean canBeTheirs = their.extendsOrEquals(mine);
+        if (canBeMine || canBeTheirs) {
+            String mineMisses = canBeMine ? mine.misses(read(theirs), read(base)) : null;
+            String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
+            if ("".equals(theirsMisses) && (their.replaces(mine) || !"".equals(mineMisses))) {
+                their.checkKeepsNumbersOf(mine);
+                return combine(their, other, mine);
+            }
+            if ("".equals(mineMisses)) {
+                mine.checkKeepsNumbersOf(their);
+                return combine(mine, one, their);
+            }
+            throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
+                    + (canBeMine ? "theirs: " + mineMisses : "ours: " + theirsMisses)
+                    + "; give one branch a schema with the changes of both first, with revtree schema --schema FILE."
+                    + " Two new fields with one number cannot be merged");
         }
         throw new SchemaMismatchException("each of the two schemas has what the other one lacks: ours "
                 + their.lacks(mine) + ", theirs " + mine.lacks(their)

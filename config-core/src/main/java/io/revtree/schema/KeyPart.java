@@ -1,11 +1,16 @@
 package io.revtree.schema;
 
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.wire.WireCursor;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One field of a key. Immutable. */
 final class KeyPart {
@@ -13,6 +18,9 @@ final class KeyPart {
     final FieldDescriptor field;
     final KeyKind kind;
     final int number;
+
+    /** The numbers of enum values by the names that they have in other schemas; see {@link ChildField#otherNames}. */
+    private volatile Map<String, Integer> otherNames = Map.of();
 
     KeyPart(FieldDescriptor field) {
         this.field = field;
@@ -51,20 +59,48 @@ final class KeyPart {
         return field.getDefaultValue().toString().getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Adds the names that another version of this field gives the values of its enum. For one thread at a time. */
+    void rememberNamesOf(KeyPart other) {
+        if (kind != KeyKind.ENUM) {
+            return;
+        }
+        EnumDescriptor type = field.getEnumType();
+        Map<String, Integer> names = new HashMap<>(other.otherNames);
+        other.field.getEnumType().getValues().forEach(value -> names.put(value.getName(), value.getNumber()));
+        names.entrySet()
+                .removeIf(name ->
+                        type.findValueByName(name.getKey()) != null || type.findValueByNumber(name.getValue()) == null);
+        names.putAll(otherNames);
+        otherNames = Map.copyOf(names);
+    }
+
+    /** Returns the number that a text in a path stands for; null if it is not a value of this field. */
+    @Nullable
+    Long parse(String text) {
+        Long value = kind.parse(text, field);
+        Integer other = value == null ? otherNames.get(text) : null;
+        return other == null ? value : Long.valueOf(other);
+    }
+
     /** Returns whether this is an enum in which a value can have several names. */
     boolean hasAliases() {
-        return kind == KeyKind.ENUM && field.getEnumType().getOptions().getAllowAlias();
+        return kind == KeyKind.ENUM
+                && (!otherNames.isEmpty() || field.getEnumType().getOptions().getAllowAlias());
     }
 
     /** Returns all names of the enum value with a name; the text itself if it is the number of a nameless value. */
     List<String> names(String text) {
         EnumValueDescriptor value = field.getEnumType().findValueByName(text);
-        return value == null
-                ? List.of(text)
-                : field.getEnumType().getValues().stream()
-                        .filter(other -> other.getNumber() == value.getNumber())
-                        .map(EnumValueDescriptor::getName)
-                        .toList();
+        if (value == null) {
+            return List.of(text);
+        }
+        Stream<String> own = field.getEnumType().getValues().stream()
+                .filter(other -> other.getNumber() == value.getNumber())
+                .map(EnumValueDescriptor::getName);
+        Stream<String> others = otherNames.entrySet().stream()
+                .filter(other -> other.getValue() == value.getNumber())
+                .map(Map.Entry::getKey);
+        return Stream.concat(own, others).toList();
     }
 
     /** Returns a description of valid values, for messages. */

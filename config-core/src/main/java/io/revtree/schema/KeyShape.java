@@ -26,11 +26,21 @@ public final class KeyShape {
     private final KeyPart[] parts;
 
     /** True if an enum value in the key can have several names. */
-    private final boolean hasAliases;
+    private volatile boolean hasAliases;
 
     private KeyShape(List<KeyPart> parts) {
         this.parts = parts.toArray(KeyPart[]::new);
         this.hasAliases = parts.stream().anyMatch(KeyPart::hasAliases);
+    }
+
+    /** Adds the names of enum values in another version of this key. For one thread at a time. */
+    void rememberNamesOf(KeyShape other) {
+        if (isSameAs(other)) {
+            for (int i = 0; i < parts.length; i++) {
+                parts[i].rememberNamesOf(other.parts[i]);
+            }
+            hasAliases = Arrays.stream(parts).anyMatch(KeyPart::hasAliases);
+        }
     }
 
     /** Returns the shape for these key fields, whose types must be valid for keys. */
@@ -115,7 +125,7 @@ public final class KeyShape {
                 byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
                 key.string(utf8, 0, utf8.length, i == parts.length - 1);
             } else {
-                Long number = parts[i].kind.parse(text, parts[i].field);
+                Long number = parts[i].parse(text);
                 if (number == null) {
                     return null;
                 }

@@ -78,6 +78,7 @@ public final class NodeType {
                 Stream.concat(Stream.of(there.name()), there.otherNames().stream())
                         .filter(name -> descriptor().findFieldByName(name) == null)
                         .forEach(child::addOtherName);
+                child.key().rememberNamesOf(there.key());
             }
             child.type().rememberNamesOf(there.type(), visited);
         }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,22 @@ final class SchemaChanges {
         changes.unmatched(changes.before, changes.matchedBefore, "-");
         changes.files(older, newer);
         return changes.lines;
+    }
+
+    /**
+     * Returns the changes from a base to one side that another side has not made too. Added fields count by name and
+     * number. Files and types for an Any do not count, since a merge keeps those of both sides.
+     */
+    static List<String> missed(TreeSchema base, TreeSchema side, TreeSchema other) {
+        Set<String> made =
+                between(base, other).stream().map(SchemaChanges::essence).collect(Collectors.toSet());
+        return between(base, side).stream()
+                .filter(line -> !line.matches("(?s)(. file|[+-] message) .*") && !made.contains(essence(line)))
+                .toList();
+    }
+
+    private static String essence(String line) {
+        return line.startsWith("+") ? line.split(":", 2)[0] : line;
     }
 
     /** Lists changed options of files. If nothing at all was listed, it names the files that differ otherwise. */

@@ -211,6 +211,11 @@ public final class TreeSchema {
         return SchemaChanges.between(this, newer.withAnyTypesOf(this));
     }
 
+    /** Returns the first changes from a base to another schema that this one has not made too; empty for none. */
+    public String misses(TreeSchema other, TreeSchema base) {
+        return SchemaProblems.firstOf(SchemaChanges.missed(base, other, this));
+    }
+
     /** Returns all message types by their full names. */
     Map<String, Descriptor> messageTypes() {
         Map<String, Descriptor> types = messageTypes;
