@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MemberPath(String above, String names) {
 
-    /** What other tools read as an index or an escape, and no name at all. */
+    /** Names that are refused: the empty one, and those that other tools read as an index or an escape. */
     private static final Pattern NOT_A_NAME = Pattern.compile("^$|[\\[\\]\\\\]");
 
     /**

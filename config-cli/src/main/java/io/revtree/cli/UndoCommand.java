@@ -26,7 +26,7 @@ final class UndoCommand extends WriteCommand {
             description = "The node or container, with everything below it; by default the whole tree.")
     private String path = "/";
 
-    /** What is taken back, for people. */
+    /** Description of the changes that are taken back, for people. */
     private String takenBack = "";
 
     @Override

@@ -37,7 +37,7 @@ final class TreeEdit {
     /** True if the node at the end of the path is an unset single child, which does not exist yet. */
     private boolean unset;
 
-    /** What to do if a node above the edited place is missing; empty if the edit needs the place itself to exist. */
+    /** The remedy if a node above the edited place is missing; empty if the edit needs the place itself to exist. */
     private String remedy = "";
 
     TreeEdit(TreeContext context, ConfigPath path, boolean strict, @Nullable EditOwner editOwner) {

@@ -59,7 +59,7 @@ final class JsonCost {
     /** The name of the last member. */
     private String member = "";
 
-    /** Whether the object has named a type that the schema does not have, so that its bytes are not parsed. */
+    /** True if the object has named a type that the schema does not have, so that its bytes are not parsed. */
     private boolean isOpaque;
 
     private JsonCost(byte[] json, @Nullable SchemaTypes types, Consumer<String> editedPaths) {

@@ -34,7 +34,7 @@ final class RequestBody implements Runnable {
     private byte[] bytes = new byte[0];
     private int size;
 
-    /** What was read, and waits for room. */
+    /** The chunk that was read and waits for room. */
     private Content.@Nullable Chunk unkept;
 
     /** The length that the body has room for; negative as long as it has none. */

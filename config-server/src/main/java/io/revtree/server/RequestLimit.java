@@ -31,7 +31,7 @@ final class RequestLimit {
 
     private long free;
 
-    /** What a request waits for, and the task that refuses it when it has waited for too long. */
+    /** The amount that a request waits for, and the task that refuses it when it has waited for too long. */
     private record Waiter(long amount, Scheduler.Task expiry) {}
 
     /**

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the estimates of memory need to know of a schema. Immutable. */
+/** The facts about a schema that the estimates of memory need. Immutable. */
 final class SchemaTypes {
 
     /** Types in whose JSON even a number can be a message. */

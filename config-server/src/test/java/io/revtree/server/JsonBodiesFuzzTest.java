@@ -53,7 +53,7 @@ class JsonBodiesFuzzTest {
             new Sample("PATCH", "/v1/tree/adapters/a", Patch.TYPE, ADAPTER),
             new Sample("POST", "/v1/commits", Reply.JSON, COMMIT));
 
-    /** What other languages write, and JSON in places where it does not belong; one on each line or between bars. */
+    /** Literals of other languages, and JSON in places where it does not belong; one on each line or between bars. */
     private static final List<String> FOREIGN = List.of("""
             None|True|NULL|NaN|-Infinity|'x'|x|/*c*/|#c|;|=|01|+1|.5|1.|0x1|"\\x"|"\\'"|"\\u12"|"a\tb"|)]}'
             null|true|0|-1|-0|1e999999999|18446744073709551616|""|"\\ud800"|"\\u0000"|{}|[]|[[]]|[null]|{"":null}

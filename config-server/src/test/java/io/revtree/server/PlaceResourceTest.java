@@ -11,7 +11,7 @@ import io.revtree.json.JsonCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the server says of a place, for forms. */
+/** The description of a place that the server gives to forms. */
 class PlaceResourceTest {
 
     @Test

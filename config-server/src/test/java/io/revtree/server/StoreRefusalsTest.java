@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the user of a served store reads when the server refuses. */
+/** The messages that the user of a served store gets when the server refuses. */
 class StoreRefusalsTest {
 
     private final KvStore served = ServedNetwork.memory();
