@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><em>Work</em> has the parsed forms, as {@link JsonCost} and {@link MessageCost} estimate them.
  * </ol>
  *
- * Of a heap of 256 MiB, they have 8, 32 and 96 MiB; of a larger one, work gets more than half of the rest. The cache of
- * the tree has another quarter. Thread-safe.
+ * The pools have 8, 32 and 96 MiB in a heap of 256 MiB. Work gets more than half of any heap beyond that. The cache of
+ * the tree has another quarter of the heap. Thread-safe.
  */
 final class MemoryBudget {
 
