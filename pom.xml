@@ -45,6 +45,7 @@
     <module>store-http</module>
     <module>config-core</module>
     <module>examples</module>
+    <module>config-service</module>
     <module>config-server</module>
     <module>config-metrics</module>
     <module>revtree-spring-boot-starter</module>
@@ -218,6 +219,11 @@
       <dependency>
         <groupId>io.revtree</groupId>
         <artifactId>store-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>config-service</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

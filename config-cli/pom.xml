@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>config-server</artifactId>
     </dependency>
     <dependency>
@@ -117,6 +121,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

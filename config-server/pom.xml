@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-http</artifactId>
     </dependency>
     <dependency>
@@ -133,6 +137,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

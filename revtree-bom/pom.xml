@@ -39,6 +39,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>config-server</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -13,7 +13,9 @@ module io.revtree {
     exports io.revtree.options;
     exports io.revtree.json to
             io.revtree.server,
+            io.revtree.service,
             io.revtree.spring;
     exports io.revtree.schema to
-            io.revtree.server;
+            io.revtree.server,
+            io.revtree.service;
 }
