@@ -127,7 +127,11 @@ export async function login(token) {
  * @param {Query} parameters
  */
 export function withQuery(url, parameters) {
-  const more = Object.entries(parameters)
-    .flatMap(([name, value]) => [value ?? ''].flat().filter((one) => one !== '').map((one) => `${name}=${encodeURIComponent(one)}`));
+  const more = Object.entries(parameters).flatMap(([name, value]) =>
+    [value ?? '']
+      .flat()
+      .filter((one) => one !== '')
+      .map((one) => `${name}=${encodeURIComponent(one)}`),
+  );
   return more.length ? `${url}${url.includes('?') ? '&' : '?'}${more.join('&')}` : url;
 }

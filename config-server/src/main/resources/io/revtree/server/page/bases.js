@@ -8,7 +8,8 @@ import {asProblem, Problem, tagOf} from './api.js';
  * @param {string} at
  * @param {keyof Tags} scope
  */
-const tag = ({path, list}, at, scope) => tagOf('/v1/tree', {path: list ?? path, at, depth: list || scope === 'whole' ? 'all' : 0});
+const tag = ({path, list}, at, scope) =>
+  tagOf('/v1/tree', {path: list ?? path, at, depth: list || scope === 'whole' ? 'all' : 0});
 
 /**
  * @param {Place} place
@@ -27,7 +28,7 @@ export async function tagsOf(place, at) {
  * @param {keyof Tags} scope what the change replaces
  */
 export async function baseOf({place, head, tags}, newest, scope) {
-  return head !== newest && tags?.[scope] && tags[scope] === await tag(place, newest, scope) ? newest : head;
+  return head !== newest && tags?.[scope] && tags[scope] === (await tag(place, newest, scope)) ? newest : head;
 }
 
 /**
@@ -38,6 +39,9 @@ export async function baseOf({place, head, tags}, newest, scope) {
 export function explained({place, head}, caught) {
   const problem = asProblem(caught);
   if (problem.status !== 410 || !problem.message.includes(head)) return problem;
-  return new Problem(410, `${place.list ?? place.path} has changed, and the state that you saw was pruned, so the changes cannot be merged. `
-    + 'Nothing was saved. Copy your input, reload the page, and make the change again.');
+  return new Problem(
+    410,
+    `${place.list ?? place.path} has changed, and the state that you saw was pruned, so the changes cannot be merged. ` +
+      'Nothing was saved. Copy your input, reload the page, and make the change again.',
+  );
 }

@@ -20,18 +20,35 @@ export async function compareView(page, url) {
   const [left, right] = await Promise.all([commitAt(from), commitAt(to)]);
   const isFromMergeBase = url.searchParams.has('merge_base');
   /** @param {Event} event */
-  const ask = (event) => page.go(places.link('/compare', /** @type {Query} */ (Object.fromEntries(new FormData(submitted(event))))));
+  const ask = (event) =>
+    page.go(places.link('/compare', /** @type {Query} */ (Object.fromEntries(new FormData(submitted(event))))));
   /** @type {(title: string, place: string, path: string, state: string, revision: string, commit: Commit | null) => unknown} */
-  const side = (title, place, path, state, revision, commit) => html`<fieldset><legend>${title}</legend>
-    <label>Path <input name=${place} .value=${path} dir="auto" spellcheck="false"></label>
-    <label>State <input name=${state} .value=${places.revision(revision)} list="revisions" spellcheck="false"></label>${commit ? commitLink(commit) : nothing}</fieldset>`;
+  const side = (title, place, path, state, revision, commit) =>
+    html`<fieldset>
+      <legend>${title}</legend>
+      <label>Path <input name=${place} .value=${path} dir="auto" spellcheck="false" /></label>
+      <label
+        >State <input name=${state} .value=${places.revision(revision)} list="revisions" spellcheck="false" /></label
+      >${commit ? commitLink(commit) : nothing}
+    </fieldset>`;
   return {
     title: 'Compare',
     content: html`<div class="head"><h1 tabindex="-1">Compare</h1></div>
-      <form class="sides" @submit=${ask}>${side('Left', 'a', a, 'from', from, left)} ${side('Right', 'b', b, 'to', to, right)}
+      <form class="sides" @submit=${ask}>
+        ${side('Left', 'a', a, 'from', from, left)} ${side('Right', 'b', b, 'to', to, right)}
         <button class="main">Compare</button>
-        ${a === b ? html`<label class="since"><input type="checkbox" name="merge_base" value="1" ?checked=${isFromMergeBase}> Only the changes of the right side, from the merge base</label>` : nothing}
-        <datalist id="revisions">${[...Object.keys(branches), ...Object.keys(tags)].map((name) => html`<option value=${name}></option>`)}</datalist></form>
+        ${
+          a === b
+            ? html`<label class="since"
+                ><input type="checkbox" name="merge_base" value="1" ?checked=${isFromMergeBase} /> Only the changes of
+                the right side, from the merge base</label
+              >`
+            : nothing
+        }
+        <datalist id="revisions">
+          ${[...Object.keys(branches), ...Object.keys(tags)].map((name) => html`<option value=${name}></option>`)}
+        </datalist>
+      </form>
       ${a === b ? await states(a, from, to, isFromMergeBase) : await nodes(a, b, from, to)}`,
   };
 }
@@ -45,8 +62,14 @@ export async function compareView(page, url) {
 async function states(path, from, to, isFromMergeBase) {
   /** @type {Changes & {merge_base?: Commit}} */
   const diff = await get('/v1/diff', {from, to, path: path === '/' ? '' : path, merge_base: String(isFromMergeBase)});
-  return html`${diff.merge_base ? html`<p class="note state"><span>The changes of <b>${places.revision(to)}</b> after</span>${commitLink(diff.merge_base)}</p>` : nothing}
-    ${changes(diff.changes.slice(0, SHOWN), diff.change_count)}`;
+  return html`${
+    diff.merge_base
+      ? html`<p class="note state">
+          <span>The changes of <b>${places.revision(to)}</b> after</span>${commitLink(diff.merge_base)}
+        </p>`
+      : nothing
+  }
+  ${changes(diff.changes.slice(0, SHOWN), diff.change_count)}`;
 }
 
 /**
@@ -60,9 +83,35 @@ async function nodes(a, b, from, to) {
   const different = differing(left, right);
   const equal = Object.keys(left).filter((name) => !different.includes(name));
   /** @param {string} name */
-  const row = (name) => html`<tr><th scope="row">${name}</th><td>${shown(left[name], right[name])}</td><td>${shown(right[name], left[name])}</td></tr>`;
+  const row = (name) =>
+    html`<tr>
+      <th scope="row">${name}</th>
+      <td>${shown(left[name], right[name])}</td>
+      <td>${shown(right[name], left[name])}</td>
+    </tr>`;
   /** @param {string[]} names */
-  const table = (names) => html`<table class="pairs"><thead><tr><th>Field</th><th><bdi>${a}</bdi></th><th><bdi>${b}</bdi></th></tr></thead><tbody>${names.map(row)}</tbody></table>`;
-  return html`<div class="panel">${different.length ? table(different) : html`<p class="empty">All fields are equal.</p>`}
-    ${equal.length ? html`<details><summary>${equal.length === 1 ? 'One field is' : `${equal.length} fields are`} equal</summary>${table(equal)}</details>` : nothing}</div>`;
+  const table = (names) =>
+    html`<table class="pairs">
+      <thead>
+        <tr>
+          <th>Field</th>
+          <th><bdi>${a}</bdi></th>
+          <th><bdi>${b}</bdi></th>
+        </tr>
+      </thead>
+      <tbody>
+        ${names.map(row)}
+      </tbody>
+    </table>`;
+  return html`<div class="panel">
+    ${different.length ? table(different) : html`<p class="empty">All fields are equal.</p>`}
+    ${
+      equal.length
+        ? html`<details>
+            <summary>${equal.length === 1 ? 'One field is' : `${equal.length} fields are`} equal</summary>
+            ${table(equal)}
+          </details>`
+        : nothing
+    }
+  </div>`;
 }

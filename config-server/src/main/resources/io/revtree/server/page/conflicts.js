@@ -20,18 +20,53 @@ export const pathsOf = (conflicts) => [...new Set(conflicts.map(({path}) => path
  * @param {Map<string, Side>} chosen
  * @param {(path: string, side: Side) => void} choose
  */
-export const choices = (conflicts, lists, names, chosen, choose) => html`<h2>Both sides changed this. Which values are right?</h2>
-  <ol class="changes">${pathsOf(conflicts).map((path) => html`<li><div class="place"><bdi>${path}</bdi></div>
-    <table class="pairs"><thead><tr><th>Field</th>${SIDES.map((side, i) => html`<th><label>
-        <input type="radio" name=${`side ${path}`} .checked=${chosen.get(path) === side} @change=${() => choose(path, side)}> ${side === 'ours' ? 'Keep' : 'Take'} ${names[i]}</label></th>`)}</tr></thead>
-      <tbody>${conflicts.filter((one) => one.path === path).map((one) => rows(one, lists))}</tbody></table></li>`)}</ol>`;
+export const choices = (conflicts, lists, names, chosen, choose) =>
+  html`<h2>Both sides changed this. Which values are right?</h2>
+    <ol class="changes">
+      ${pathsOf(conflicts).map(
+        (path) =>
+          html`<li>
+            <div class="place"><bdi>${path}</bdi></div>
+            <table class="pairs">
+              <thead>
+                <tr>
+                  <th>Field</th>
+                  ${SIDES.map(
+                    (side, i) =>
+                      html`<th>
+                        <label>
+                          <input
+                            type="radio"
+                            name=${`side ${path}`}
+                            .checked=${chosen.get(path) === side}
+                            @change=${() => choose(path, side)}
+                          />
+                          ${side === 'ours' ? 'Keep' : 'Take'} ${names[i]}</label
+                        >
+                      </th>`,
+                  )}
+                </tr>
+              </thead>
+              <tbody>
+                ${conflicts.filter((one) => one.path === path).map((one) => rows(one, lists))}
+              </tbody>
+            </table>
+          </li>`,
+      )}
+    </ol>`;
 
 /** @type {(name: string, ours: unknown, theirs: unknown) => unknown} */
-const row = (name, ours, theirs) => html`<tr><th scope="row">${name}</th><td>${ours}</td><td>${theirs}</td></tr>`;
+const row = (name, ours, theirs) =>
+  html`<tr>
+    <th scope="row">${name}</th>
+    <td>${ours}</td>
+    <td>${theirs}</td>
+  </tr>`;
 
 /** @param {Conflict} conflict */
 const namesOf = ({field, oneof, ours = {}, theirs = {}}) =>
-  oneof?.filter((name) => Object.hasOwn(ours, name) || Object.hasOwn(theirs, name)) ?? (field ? [field.split('.')[0]] : differing(ours, theirs));
+  oneof?.filter((name) => Object.hasOwn(ours, name) || Object.hasOwn(theirs, name)) ??
+  (field ? [field.split('.')[0]] : differing(ours, theirs));
 
 /**
  * Returns whether a conflict is about children of its node. It has only the node's own fields.
@@ -39,7 +74,11 @@ const namesOf = ({field, oneof, ours = {}, theirs = {}}) =>
  */
 export function isAboutChildren(conflict) {
   const {base = {}, ours, theirs} = conflict;
-  return !!ours && !!theirs && !namesOf(conflict).some((name) => [base, ours, theirs].some((side) => Object.hasOwn(side, name)));
+  return (
+    !!ours &&
+    !!theirs &&
+    !namesOf(conflict).some((name) => [base, ours, theirs].some((side) => Object.hasOwn(side, name)))
+  );
 }
 
 /**
@@ -50,7 +89,9 @@ function rows(conflict, lists) {
   const {path, field, oneof, ours, theirs} = conflict;
   if (!ours || !theirs) return row('everything', ours ? 'stays' : 'is removed', theirs ? 'stays' : 'is removed');
   if (!isAboutChildren(conflict)) {
-    return namesOf(conflict).map((name) => row(oneof ? name : field ?? name, shown(ours[name], theirs[name]), shown(theirs[name], ours[name])));
+    return namesOf(conflict).map((name) =>
+      row(oneof ? name : (field ?? name), shown(ours[name], theirs[name]), shown(theirs[name], ours[name])),
+    );
   }
   const list = field && lists.find((one) => one.path === places.child(path, field));
   if (!list) return row(field ?? 'children', 'all entries stay as they are', 'all entries are replaced');

@@ -46,23 +46,90 @@ export async function container(page, url, seen) {
   /** @param {Event} event */
   const find = (event) => page.go(places.href(path, at, {key: entered(submitted(event), 'key')}));
   return html`${crumbs(path, at)}
-      <div class="head"><h1 tabindex="-1">${places.title(path)} <small>${count.toLocaleString('en')}</small></h1>
-        <div class="actions">${at || isAdding || !page.canWrite() ? nothing : html`<a class="button" href=${places.href(path, '', {add: '1'})}>Add</a>`}
-          <a class="button" href=${places.link('/log', {path, at})}>History</a></div></div>
-      ${past(page, seen)}
-      ${isAdding ? form(page, addable, {}, places.href(path), add) : nothing}
-      ${count ? html`<form class="pager" role="search" @submit=${find}><input name="key" .value=${key} autocomplete="off" dir="auto" placeholder="Keys that begin with …" aria-label="Keys that begin with"> <button>Find</button>
-        ${key || after ? html`<a href=${places.href(path, at)}>Show from the first</a>` : nothing}</form>` : nothing}
-      ${items.length ? html`<div class="panel"><table class="rows">
-        <thead><tr><th>Key</th>${shownColumns.map((name) => html`<th>${name}</th>`)}</tr></thead>
-        <tbody>${items.map((item) => html`<tr>
-          <th scope="row"><a class="item" href=${places.href(places.child(path, item.key), at)}><bdi>${places.name(item.key)}</bdi></a></th>
-          ${shownColumns.map((name) => html`<td title=${text(item.value[name]) || nothing}>${text(item.value[name]) ? shown(item.value[name]) : nothing}</td>`)}</tr>`)}</tbody></table></div>` : nothing}
-      ${items.length || isAdding ? nothing : html`<div class="panel blank">${key
-        ? html`<p><b>No key begins with “${key}”.</b></p><p>Capital and small letters differ.</p>`
-        : html`<p><b>Nothing is in ${places.title(path)}${at ? ' at this time' : ' yet'}.</b></p>
-          ${at || !page.canWrite() ? nothing : html`<p>Add the first one here, or many with <code>revtree import FILE</code>.</p>`}`}</div>`}
-      ${next ? html`<p class="pager"><a class="button" href=${places.href(path, at, {after: items.at(-1)?.key, key})}>Next ${ROWS}</a></p>` : nothing}`;
+    <div class="head">
+      <h1 tabindex="-1">${places.title(path)} <small>${count.toLocaleString('en')}</small></h1>
+      <div class="actions">
+        ${
+          at || isAdding || !page.canWrite()
+            ? nothing
+            : html`<a class="button" href=${places.href(path, '', {add: '1'})}>Add</a>`
+        }
+        <a class="button" href=${places.link('/log', {path, at})}>History</a>
+      </div>
+    </div>
+    ${past(page, seen)} ${isAdding ? form(page, addable, {}, places.href(path), add) : nothing}
+    ${
+      count
+        ? html`<form class="pager" role="search" @submit=${find}>
+            <input
+              name="key"
+              .value=${key}
+              autocomplete="off"
+              dir="auto"
+              placeholder="Keys that begin with …"
+              aria-label="Keys that begin with"
+            />
+            <button>Find</button>
+            ${key || after ? html`<a href=${places.href(path, at)}>Show from the first</a>` : nothing}
+          </form>`
+        : nothing
+    }
+    ${
+      items.length
+        ? html`<div class="panel">
+            <table class="rows">
+              <thead>
+                <tr>
+                  <th>Key</th>
+                  ${shownColumns.map((name) => html`<th>${name}</th>`)}
+                </tr>
+              </thead>
+              <tbody>
+                ${items.map(
+                  (item) =>
+                    html`<tr>
+                      <th scope="row">
+                        <a class="item" href=${places.href(places.child(path, item.key), at)}
+                          ><bdi>${places.name(item.key)}</bdi></a
+                        >
+                      </th>
+                      ${shownColumns.map(
+                        (name) =>
+                          html`<td title=${text(item.value[name]) || nothing}>
+                            ${text(item.value[name]) ? shown(item.value[name]) : nothing}
+                          </td>`,
+                      )}
+                    </tr>`,
+                )}
+              </tbody>
+            </table>
+          </div>`
+        : nothing
+    }
+    ${
+      items.length || isAdding
+        ? nothing
+        : html`<div class="panel blank">
+            ${
+              key
+                ? html`<p><b>No key begins with “${key}”.</b></p>
+                    <p>Capital and small letters differ.</p>`
+                : html`<p><b>Nothing is in ${places.title(path)}${at ? ' at this time' : ' yet'}.</b></p>
+                    ${
+                      at || !page.canWrite()
+                        ? nothing
+                        : html`<p>Add the first one here, or many with <code>revtree import FILE</code>.</p>`
+                    }`
+            }
+          </div>`
+    }
+    ${
+      next
+        ? html`<p class="pager">
+            <a class="button" href=${places.href(path, at, {after: items.at(-1)?.key, key})}>Next ${ROWS}</a>
+          </p>`
+        : nothing
+    }`;
 }
 
 /**

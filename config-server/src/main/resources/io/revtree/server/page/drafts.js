@@ -34,7 +34,10 @@ export const viewOf = (entry) => drafts.get(entry)?.view;
  */
 export function restore(entry) {
   const texts = drafts.get(entry)?.texts;
-  if (texts) controls().forEach((control, i) => { control.value = texts[i]; });
+  if (texts)
+    controls().forEach((control, i) => {
+      control.value = texts[i];
+    });
   drafts.delete(entry);
 }
 

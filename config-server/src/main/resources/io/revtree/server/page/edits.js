@@ -32,7 +32,7 @@ async function propose(page, seen, edit, texts) {
     async request(newest) {
       const target = await targetOf(seen, edit, newest);
       path = target.path;
-      const value = edit.changed && {...target.values ?? edit.values, ...edit.changed};
+      const value = edit.changed && {...(target.values ?? edit.values), ...edit.changed};
       return {url: '/v1/commits', body: {base: target.base, edits: [{op: edit.op, path, value}]}};
     },
   });
@@ -75,7 +75,9 @@ function put(fields, values, changed) {
 export function edit(page, seen, values, changed) {
   const {path, fields} = seen.place;
   return propose(page, seen, put(fields, values, changed), {
-    title: `Change ${places.title(path)}`, action: 'Save', message: `Set ${Object.keys(changed).join(', ')} of ${path}`,
+    title: `Change ${places.title(path)}`,
+    action: 'Save',
+    message: `Set ${Object.keys(changed).join(', ')} of ${path}`,
   });
 }
 
@@ -91,7 +93,9 @@ export function putBack(page, seen, values, field, earlier) {
   const {path, fields} = seen.place;
   const together = field.oneof ? fields.filter((one) => one.oneof === field.oneof) : [field];
   return propose(page, seen, put(fields, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]]))), {
-    title: `Put ${field.name} back`, action: 'Put back', message: `Put ${field.name} of ${path} back`,
+    title: `Put ${field.name} back`,
+    action: 'Put back',
+    message: `Put ${field.name} of ${path} back`,
   });
 }
 
@@ -102,18 +106,33 @@ export function putBack(page, seen, values, field, earlier) {
  * @param {string} rev
  * @param {string} title
  */
-export const restore = (page, seen, rev, title) => page.propose({
-  title, action: 'Put back', message: `Restore ${seen.place.path}`, seen, sides: SIDES,
-  request: async (newest) => ({url: withQuery('/v1/restore', {path: seen.place.path, rev, base: await baseOf(seen, newest, 'whole')})}),
-});
+export const restore = (page, seen, rev, title) =>
+  page.propose({
+    title,
+    action: 'Put back',
+    message: `Restore ${seen.place.path}`,
+    seen,
+    sides: SIDES,
+    request: async (newest) => ({
+      url: withQuery('/v1/restore', {path: seen.place.path, rev, base: await baseOf(seen, newest, 'whole')}),
+    }),
+  });
 
 /**
  * @param {Page} page
  * @param {Seen} seen
  */
-export const remove = (page, seen) => propose(page, seen, {op: 'remove'}, {
-  title: `Remove ${places.title(seen.place.path)}`, action: 'Remove', message: `Remove ${seen.place.path}`,
-});
+export const remove = (page, seen) =>
+  propose(
+    page,
+    seen,
+    {op: 'remove'},
+    {
+      title: `Remove ${places.title(seen.place.path)}`,
+      action: 'Remove',
+      message: `Remove ${seen.place.path}`,
+    },
+  );
 
 /**
  * Proposes a new child of a container.
@@ -123,8 +142,18 @@ export const remove = (page, seen) => propose(page, seen, {op: 'remove'}, {
  */
 export function add(page, seen, value) {
   const {path, fields} = seen.place;
-  const key = fields.filter((field) => field.key).map(({name}) => value[name]).join(',');
-  return propose(page, seen, {op: 'add', changed: value}, {
-    title: `Add to ${places.title(path)}`, action: 'Add', message: `Add ${key && `${key} `}to ${path}`,
-  });
+  const key = fields
+    .filter((field) => field.key)
+    .map(({name}) => value[name])
+    .join(',');
+  return propose(
+    page,
+    seen,
+    {op: 'add', changed: value},
+    {
+      title: `Add to ${places.title(path)}`,
+      action: 'Add',
+      message: `Add ${key && `${key} `}to ${path}`,
+    },
+  );
 }

@@ -5,8 +5,12 @@ import * as places from './places.js';
 /** @import {Problem} from './api.js' */
 
 /** @type {(heading: string, reason: string) => unknown} */
-const deadEnd = (heading, reason) => html`<div class="panel blank"><h1 tabindex="-1">${heading}</h1><p role="alert">${reason}</p>
-  <p><a class="button" href=${places.href('/')}>Go to the top of the tree</a></p></div>`;
+const deadEnd = (heading, reason) =>
+  html`<div class="panel blank">
+    <h1 tabindex="-1">${heading}</h1>
+    <p role="alert">${reason}</p>
+    <p><a class="button" href=${places.href('/')}>Go to the top of the tree</a></p>
+  </div>`;
 
 /**
  * @param {Problem} problem
@@ -16,13 +20,19 @@ export const failure = (problem) => ({
   title: 'Not available',
   isFailure: true,
   content: problem.isPassing
-    ? html`<div class="panel blank"><h1 tabindex="-1">The tree cannot be read now</h1><p role="alert">${problem.message}</p>
-        <p class="note">Trying again until it can. Nothing needs to be done here.</p></div>`
+    ? html`<div class="panel blank">
+        <h1 tabindex="-1">The tree cannot be read now</h1>
+        <p role="alert">${problem.message}</p>
+        <p class="note">Trying again until it can. Nothing needs to be done here.</p>
+      </div>`
     : deadEnd('This cannot be shown', problem.message),
 });
 
 /** @type {ViewLoader} */
 export const unknownView = async (_page, url) => ({
   title: 'No such page',
-  content: deadEnd('There is no such page', `Nothing is at ${url.pathname}. The links at the top lead to the history and the branches.`),
+  content: deadEnd(
+    'There is no such page',
+    `Nothing is at ${url.pathname}. The links at the top lead to the history and the branches.`,
+  ),
 });

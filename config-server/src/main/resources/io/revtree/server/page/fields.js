@@ -28,20 +28,32 @@ export async function originsOf(place, at) {
   const authors = Object.values(here).some((commit) => commit.parents.length > 1) ? await blame({}) : here;
   const oldestFirst = Object.keys(here).sort((one, other) => here[one].sequence - here[other].sequence);
   const newestParts = new Map(oldestFirst.map((part) => [part.split('.')[0], part]));
-  return new Map(await Promise.all([...newestParts].map(async ([name, part]) => {
-    const {id, parents: [parent]} = here[part];
-    const commit = authors[part] ?? here[part];
-    const before = parent ? await stateAt(path, parent) : null;
-    const origin = {commit, merge: commit.id === id ? null : here[part], before: before && await hasShifted(place, parent, id) ? null : before};
-    return /** @type {const} */ ([name, origin]);
-  })));
+  return new Map(
+    await Promise.all(
+      [...newestParts].map(async ([name, part]) => {
+        const {
+          id,
+          parents: [parent],
+        } = here[part];
+        const commit = authors[part] ?? here[part];
+        const before = parent ? await stateAt(path, parent) : null;
+        const origin = {
+          commit,
+          merge: commit.id === id ? null : here[part],
+          before: before && (await hasShifted(place, parent, id)) ? null : before,
+        };
+        return /** @type {const} */ ([name, origin]);
+      }),
+    ),
+  );
 }
 
 /** @param {Field[]} some */
 const names = (some) => some.map((field) => field.name).join(', ');
 
 /** @param {Origin} origin */
-const setBy = ({commit, merge}) => html`${commitLink(commit)}${merge ? html`<div class="merged">merged by ${commitLink(merge)}</div>` : nothing}`;
+const setBy = ({commit, merge}) =>
+  html`${commitLink(commit)}${merge ? html`<div class="merged">merged by ${commitLink(merge)}</div>` : nothing}`;
 
 /**
  * Shows the fields with who set each. A field can be put back to the value that this branch had before, or, in an earlier
@@ -66,18 +78,61 @@ export function fields(page, seen, {values, now, origins, changed}) {
     const origin = origins.get(name);
     const earlier = seen.at ? values : origin?.before;
     const old = text(earlier?.[name]);
-    const canPutBack = earlier && now && !field.key && !field.access && page.canWrite() && differing(earlier, now).includes(name);
+    const canPutBack =
+      earlier && now && !field.key && !field.access && page.canWrite() && differing(earlier, now).includes(name);
     return html`<tr class="${changed.includes(name) ? 'flash' : ''} ${origin?.before ? '' : 'first'}">
       <th scope="row">${name}</th>
-      <td>${shown(values[name])}${now && text(now[name]) !== text(values[name]) ? html` <small>${typeof now[name] === 'object' ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small>` : nothing}</td>
+      <td>
+        ${shown(values[name])}${
+          now && text(now[name]) !== text(values[name])
+            ? html` <small
+                >${typeof now[name] === 'object' ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small
+              >`
+            : nothing
+        }
+      </td>
       <td class="who">${origin ? setBy(origin) : nothing}</td>
-      <td class="do">${canPutBack ? html`<button class="small" aria-label="Put back ${name}" title="Make ${name} ${old || 'unset'} again"
-        @click=${page.action(() => edits.putBack(page, seen, now, field, earlier))}>Put back${old && old.length < 11 ? ` to ${old}` : nothing}</button>` : nothing}</td></tr>`;
+      <td class="do">
+        ${
+          canPutBack
+            ? html`<button
+                class="small"
+                aria-label="Put back ${name}"
+                title="Make ${name} ${old || 'unset'} again"
+                @click=${page.action(() => edits.putBack(page, seen, now, field, earlier))}
+              >
+                Put back${old && old.length < 11 ? ` to ${old}` : nothing}
+              </button>`
+            : nothing
+        }
+      </td>
+    </tr>`;
   };
   return html`<div class="panel">
-    ${unset.length === stored.length ? html`<p class="empty">Not set: ${names(unset)}</p>` : html`<table class="fields">
-      <thead><tr><th>Field</th><th>Value</th><th>Set by</th><td class=${page.canWrite() ? 'do' : 'none'}></td></tr></thead>
-      <tbody>${stored.filter(isSet).map(row)}</tbody></table>`}
-    ${unset.length && unset.length < stored.length ? html`<details><summary>${unset.length === 1 ? 'One field is' : `${unset.length} fields are`} not set</summary>
-      ${names(unset)}</details>` : nothing}</div>`;
+    ${
+      unset.length === stored.length
+        ? html`<p class="empty">Not set: ${names(unset)}</p>`
+        : html`<table class="fields">
+            <thead>
+              <tr>
+                <th>Field</th>
+                <th>Value</th>
+                <th>Set by</th>
+                <td class=${page.canWrite() ? 'do' : 'none'}></td>
+              </tr>
+            </thead>
+            <tbody>
+              ${stored.filter(isSet).map(row)}
+            </tbody>
+          </table>`
+    }
+    ${
+      unset.length && unset.length < stored.length
+        ? html`<details>
+            <summary>${unset.length === 1 ? 'One field is' : `${unset.length} fields are`} not set</summary>
+            ${names(unset)}
+          </details>`
+        : nothing
+    }
+  </div>`;
 }

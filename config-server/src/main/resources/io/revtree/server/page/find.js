@@ -31,17 +31,77 @@ export async function findView(_page, url) {
   const wanted = where.map((condition) => condition.split(/[.=]/)[0]);
   return {
     title: 'Search',
-    content: html`<div class="head"><h1 tabindex="-1">${items.length ? html`Found ${found.next || longer.length ? 'more than ' : ''}${items.length}` : html`Nothing found for <bdi>${given}</bdi>`}</h1></div>
-      ${at ? html`<p class="note">${state('In the state', at, commit)} <a href=${places.link('/find', {text: given})}>Search the newest one</a></p>` : nothing}
-      ${items.length ? html`<div class="panel"><table class="rows found"><tbody>${items.map((item) => html`<tr>
-        <th scope="row"><a class="item" href=${places.href(item.path, at)}><bdi>${item.path}</bdi></a></th>
-        <td>${summary(item, wanted)}</td></tr>`)}</tbody></table></div>` : nothing}
-      ${longer.map((list) => html`<p class="pager"><a class="button" href=${places.href(list.path, at, {key})}>All in ${places.title(list.path)} that begin with “${key}”</a></p>`)}
-      ${found.next ? html`<p class="pager"><a class="button" href=${places.link('/find', {text: given, at, after: found.items.at(-1)?.path})}>More</a></p>` : nothing}
-      <dl class="hints"><div><dt><code>onu-07</code></dt><dd>keys that begin like this</dd></div>
-        <div><dt><code>/devices/*</code></dt><dd>all devices</dd></div>
-        <div><dt><code>/devices/* vlan=7</code></dt><dd>those with this value</dd></div>
-        <div><dt><code>/**</code></dt><dd>everything</dd></div></dl>`,
+    content: html`<div class="head">
+        <h1 tabindex="-1">
+          ${
+            items.length
+              ? html`Found ${found.next || longer.length ? 'more than ' : ''}${items.length}`
+              : html`Nothing found for <bdi>${given}</bdi>`
+          }
+        </h1>
+      </div>
+      ${
+        at
+          ? html`<p class="note">
+              ${state('In the state', at, commit)}
+              <a href=${places.link('/find', {text: given})}>Search the newest one</a>
+            </p>`
+          : nothing
+      }
+      ${
+        items.length
+          ? html`<div class="panel">
+              <table class="rows found">
+                <tbody>
+                  ${items.map(
+                    (item) =>
+                      html`<tr>
+                        <th scope="row">
+                          <a class="item" href=${places.href(item.path, at)}><bdi>${item.path}</bdi></a>
+                        </th>
+                        <td>${summary(item, wanted)}</td>
+                      </tr>`,
+                  )}
+                </tbody>
+              </table>
+            </div>`
+          : nothing
+      }
+      ${longer.map(
+        (list) =>
+          html`<p class="pager">
+            <a class="button" href=${places.href(list.path, at, {key})}
+              >All in ${places.title(list.path)} that begin with “${key}”</a
+            >
+          </p>`,
+      )}
+      ${
+        found.next
+          ? html`<p class="pager">
+              <a class="button" href=${places.link('/find', {text: given, at, after: found.items.at(-1)?.path})}
+                >More</a
+              >
+            </p>`
+          : nothing
+      }
+      <dl class="hints">
+        <div>
+          <dt><code>onu-07</code></dt>
+          <dd>keys that begin like this</dd>
+        </div>
+        <div>
+          <dt><code>/devices/*</code></dt>
+          <dd>all devices</dd>
+        </div>
+        <div>
+          <dt><code>/devices/* vlan=7</code></dt>
+          <dd>those with this value</dd>
+        </div>
+        <div>
+          <dt><code>/**</code></dt>
+          <dd>everything</dd>
+        </div>
+      </dl>`,
   };
 }
 
@@ -53,12 +113,16 @@ export async function findView(_page, url) {
 async function listsWith(key, at) {
   /** @type {Place} */
   const top = await get('/v1/schema', {path: '/', at});
-  return Promise.all(top.children.filter((child) => child.container && child.count).map(async ({name}) => {
-    const path = `/${name}`;
-    /** @type {Items<ChildItem>} */
-    const {items, next} = await get('/v1/tree', {path, at, limit: BEGINNINGS, begins: key});
-    return {path, next, items: items.map((item) => ({path: places.child(path, item.key), value: item.value}))};
-  }));
+  return Promise.all(
+    top.children
+      .filter((child) => child.container && child.count)
+      .map(async ({name}) => {
+        const path = `/${name}`;
+        /** @type {Items<ChildItem>} */
+        const {items, next} = await get('/v1/tree', {path, at, limit: BEGINNINGS, begins: key});
+        return {path, next, items: items.map((item) => ({path: places.child(path, item.key), value: item.value}))};
+      }),
+  );
 }
 
 /**
@@ -68,7 +132,11 @@ async function listsWith(key, at) {
  */
 function summary(item, wanted) {
   const key = places.title(item.path);
-  const plain = Object.keys(item.value).filter((name) => wanted.includes(name) || (typeof item.value[name] !== 'object' && text(item.value[name]) !== key));
+  const plain = Object.keys(item.value).filter(
+    (name) => wanted.includes(name) || (typeof item.value[name] !== 'object' && text(item.value[name]) !== key),
+  );
   const names = [...wanted.filter((name) => plain.includes(name)), ...plain.filter((name) => !wanted.includes(name))];
-  return names.slice(0, FIELDS).map((name) => html`<span class="pair"><span>${name}</span> ${text(item.value[name])}</span> `);
+  return names
+    .slice(0, FIELDS)
+    .map((name) => html`<span class="pair"><span>${name}</span> ${text(item.value[name])}</span> `);
 }

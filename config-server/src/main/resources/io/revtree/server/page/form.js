@@ -47,12 +47,26 @@ export function form(page, fields, values, back, submit) {
     showProblem(currentTarget, null);
     emptyRivals(fields, target);
   };
-  return html`<form class="fields panel" @submit=${send} @input=${edited}><table class="fields"><tbody>
-    ${fields.map((field, i) => html`<tr><th scope="row"><label for="field-${i}">${field.name}</label>${field.key ? html` <small>key</small>` : nothing}</th>
-      <td>${input(field, values[field.name], `field-${i}`)}</td></tr>`)}
-  </tbody></table>
-  <p class="pager"><button class="main">See the change</button> <button type="button" @click=${() => page.go(back, {discards: true})}>Cancel</button>
-    <output id="field-problem" role="alert"></output></p></form>`;
+  return html`<form class="fields panel" @submit=${send} @input=${edited}>
+    <table class="fields">
+      <tbody>
+        ${fields.map(
+          (field, i) =>
+            html`<tr>
+              <th scope="row">
+                <label for="field-${i}">${field.name}</label>${field.key ? html` <small>key</small>` : nothing}
+              </th>
+              <td>${input(field, values[field.name], `field-${i}`)}</td>
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+    <p class="pager">
+      <button class="main">See the change</button>
+      <button type="button" @click=${() => page.go(back, {discards: true})}>Cancel</button>
+      <output id="field-problem" role="alert"></output>
+    </p>
+  </form>`;
 }
 
 /**
@@ -83,7 +97,11 @@ function emptyRivals(fields, edited) {
   const all = controls();
   const {oneof} = fields[all.indexOf(edited)];
   if (!oneof || !edited.value) return;
-  all.filter((control, i) => control !== edited && fields[i].oneof === oneof).forEach((control) => { control.value = ''; });
+  all
+    .filter((control, i) => control !== edited && fields[i].oneof === oneof)
+    .forEach((control) => {
+      control.value = '';
+    });
 }
 
 /**
@@ -95,19 +113,47 @@ function input(field, value, id) {
   const type = typeOf(field);
   const given = value === undefined ? '' : typeof value === 'string' && !isJson(field) ? value : toJson(value, '\n');
   if (isJson(field)) {
-    return html`<textarea id=${id} name=${field.name} data-given=${given} spellcheck="false" placeholder=${toJson(field.example)} .value=${given}></textarea>`;
+    return html`<textarea
+      id=${id}
+      name=${field.name}
+      data-given=${given}
+      spellcheck="false"
+      placeholder=${toJson(field.example)}
+      .value=${given}
+    ></textarea>`;
   }
   if (type === 'enum' || type === 'bool') {
     const known = field.values ?? ['false', 'true'];
     const options = given && !known.includes(given) ? [...known, given] : known;
-    return html`<select id=${id} name=${field.name} data-given=${given} ?required=${field.key}><option value="">not set</option>${
-      options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}</select>`;
+    return html`<select id=${id} name=${field.name} data-given=${given} ?required=${field.key}>
+      <option value="">not set</option>
+      ${options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}
+    </select>`;
   }
   if (type === 'text' && !field.key) {
-    return html`<textarea id=${id} name=${field.name} data-given=${given} class="line" rows="1" .value=${given} dir="auto" autocomplete="off" @keydown=${submitLine}></textarea>`;
+    return html`<textarea
+      id=${id}
+      name=${field.name}
+      data-given=${given}
+      class="line"
+      rows="1"
+      .value=${given}
+      dir="auto"
+      autocomplete="off"
+      @keydown=${submitLine}
+    ></textarea>`;
   }
-  return html`<input id=${id} name=${field.name} data-given=${given} .value=${given} ?required=${field.key} dir="auto" autocomplete="off"
-    inputmode=${type === 'number' ? 'decimal' : nothing} placeholder=${type === 'time' ? field.example : type === 'bytes' ? 'Base64' : nothing}>`;
+  return html`<input
+    id=${id}
+    name=${field.name}
+    data-given=${given}
+    .value=${given}
+    ?required=${field.key}
+    dir="auto"
+    autocomplete="off"
+    inputmode=${type === 'number' ? 'decimal' : nothing}
+    placeholder=${type === 'time' ? field.example : type === 'bytes' ? 'Base64' : nothing}
+  />`;
 }
 
 /**
@@ -126,7 +172,11 @@ function submitLine(event) {
  * @returns {Values}
  */
 const changedValues = (fields) =>
-  Object.fromEntries(controls().flatMap((control, i) => (isChanged(control) ? [[fields[i].name, valueOf(fields[i], textOf(control))]] : [])));
+  Object.fromEntries(
+    controls().flatMap((control, i) =>
+      isChanged(control) ? [[fields[i].name, valueOf(fields[i], textOf(control))]] : [],
+    ),
+  );
 
 /**
  * Returns the text of a control with the line ends that it was given, all of which a browser turns into LF. A new or changed
@@ -136,12 +186,15 @@ const changedValues = (fields) =>
 function textOf(control) {
   const given = [...(control.dataset.given ?? '').matchAll(/([^\r\n]*)(\r\n?|\n|$)/g)].filter(([, , end]) => end);
   let end = given[0]?.[2] ?? '\n';
-  return control.value.split('\n').map((line, i, lines) => {
-    if (i === lines.length - 1) return line;
-    const same = given.findIndex((one) => one[1] === line);
-    if (same >= 0) [[, , end]] = given.splice(same, 1);
-    return line + end;
-  }).join('');
+  return control.value
+    .split('\n')
+    .map((line, i, lines) => {
+      if (i === lines.length - 1) return line;
+      const same = given.findIndex((one) => one[1] === line);
+      if (same >= 0) [[, , end]] = given.splice(same, 1);
+      return line + end;
+    })
+    .join('');
 }
 
 /**

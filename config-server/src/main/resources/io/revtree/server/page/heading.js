@@ -11,11 +11,18 @@ import {commitLink} from './values.js';
  */
 export const crumbs = (path, at) => {
   const parts = places.segments(path);
-  return html`<nav class="crumbs" aria-label="Place"><a href=${places.href('/', at)}>tree</a>${parts.map((part, i) => {
-    const here = `/${parts.slice(0, i + 1).join('/')}`;
-    const name = html`<bdi>${part || places.EMPTY_KEY}</bdi>`;
-    return html` <span>/</span> ${i === parts.length - 1 ? html`<b aria-current="page">${name}</b>` : html`<a href=${places.href(here, at)}>${name}</a>`}`;
-  })}</nav>`;
+  return html`<nav class="crumbs" aria-label="Place">
+    <a href=${places.href('/', at)}>tree</a>${parts.map((part, i) => {
+      const here = `/${parts.slice(0, i + 1).join('/')}`;
+      const name = html`<bdi>${part || places.EMPTY_KEY}</bdi>`;
+      return html` <span>/</span>
+        ${
+          i === parts.length - 1
+            ? html`<b aria-current="page">${name}</b>`
+            : html`<a href=${places.href(here, at)}>${name}</a>`
+        }`;
+    })}
+  </nav>`;
 };
 
 /**
@@ -31,8 +38,14 @@ export const commitAt = async (at) => (at && (await ifFound(get('/v1/log', {at, 
  * @param {string} at
  * @param {Commit | null} commit
  */
-export const state = (before, at, commit) => html`<span class="state"><span>${before}${
-  at.length === 64 && commit ? ' after' : html` at <b>${places.revision(at)}</b>${commit ? ', after' : ''}`}</span>${commit ? commitLink(commit) : nothing}</span>`;
+export const state = (before, at, commit) =>
+  html`<span class="state"
+    ><span
+      >${before}${
+        at.length === 64 && commit ? ' after' : html` at <b>${places.revision(at)}</b>${commit ? ', after' : ''}`
+      }</span
+    >${commit ? commitLink(commit) : nothing}</span
+  >`;
 
 /**
  * Says that an earlier state is shown, and offers to bring it back.
@@ -40,11 +53,18 @@ export const state = (before, at, commit) => html`<span class="state"><span>${be
  * @param {Seen} seen
  */
 export function past(page, seen, isGone = false) {
-  const {place: {path}, at, commit} = seen;
-  const restore = () => edits.restore(page, seen, commit?.id ?? at, `Make ${places.title(path)} like ${places.revision(at)}`);
-  return at ? html`<div class="past" role="status">
-    ${state(`${isGone ? 'This was removed later. ' : ''}This is the state`, at, commit)}
-    ${page.canWrite() ? html`<button @click=${page.action(restore)}>Make it like this</button>` : nothing}
-    <a class="button" href=${places.href(path)}>Show the newest</a>
-  </div>` : nothing;
+  const {
+    place: {path},
+    at,
+    commit,
+  } = seen;
+  const restore = () =>
+    edits.restore(page, seen, commit?.id ?? at, `Make ${places.title(path)} like ${places.revision(at)}`);
+  return at
+    ? html`<div class="past" role="status">
+        ${state(`${isGone ? 'This was removed later. ' : ''}This is the state`, at, commit)}
+        ${page.canWrite() ? html`<button @click=${page.action(restore)}>Make it like this</button>` : nothing}
+        <a class="button" href=${places.href(path)}>Show the newest</a>
+      </div>`
+    : nothing;
 }

@@ -26,8 +26,9 @@ export function toJson(value, margin = '') {
   const inner = margin && `${margin}  `;
   const parts = Array.isArray(value)
     ? value.map((item) => toJson(item, inner))
-    : Object.entries(value).filter(([, member]) => member !== undefined)
-      .map(([name, member]) => `${JSON.stringify(name)}:${margin && ' '}${toJson(member, inner)}`);
+    : Object.entries(value)
+        .filter(([, member]) => member !== undefined)
+        .map(([name, member]) => `${JSON.stringify(name)}:${margin && ' '}${toJson(member, inner)}`);
   const content = parts.length ? `${inner}${parts.join(`,${inner}`)}${margin}` : '';
   return Array.isArray(value) ? `[${content}]` : `{${content}}`;
 }

@@ -19,10 +19,18 @@ let usesKeys = false;
 
 /** @param {Page} page */
 export function listenToKeys(page) {
-  document.addEventListener('pointerdown', () => { usesKeys = false; });
+  document.addEventListener('pointerdown', () => {
+    usesKeys = false;
+  });
   document.addEventListener('keydown', (event) => {
     usesKeys ||= ['Tab', 'Enter', '/'].includes(event.key);
-    if (event.ctrlKey || event.metaKey || event.altKey || (event.target instanceof Element && event.target.closest('input, textarea, select, dialog'))) return;
+    if (
+      event.ctrlKey ||
+      event.metaKey ||
+      event.altKey ||
+      (event.target instanceof Element && event.target.closest('input, textarea, select, dialog'))
+    )
+      return;
     if (press(page, event.key)) event.preventDefault();
   });
 }
@@ -60,10 +68,23 @@ export function showKeys() {
   dialog.className = 'keys';
   dialog.setAttribute('aria-label', 'Keyboard shortcuts');
   document.body.append(dialog);
-  render(html`<form method="dialog"><h1>Keys</h1>
-    <dl>${KEYS.map(([key, effect]) => html`<div><dt><kbd>${key}</kbd></dt><dd>${effect}</dd></div>`)}</dl>
-    <p class="note">Press Tab until a line of the page is marked; then the arrows work.</p>
-    <footer><button class="main">Close</button></footer></form>`, dialog);
+  render(
+    html`<form method="dialog">
+      <h1>Keys</h1>
+      <dl>
+        ${KEYS.map(
+          ([key, effect]) =>
+            html`<div>
+              <dt><kbd>${key}</kbd></dt>
+              <dd>${effect}</dd>
+            </div>`,
+        )}
+      </dl>
+      <p class="note">Press Tab until a line of the page is marked; then the arrows work.</p>
+      <footer><button class="main">Close</button></footer>
+    </form>`,
+    dialog,
+  );
   dialog.addEventListener('close', () => dialog.remove(), {once: true});
   dialog.showModal();
 }

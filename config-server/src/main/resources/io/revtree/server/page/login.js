@@ -16,11 +16,18 @@ export function loginForm(loggedIn) {
       report(form, asProblem(problem).message);
     }
   };
-  return html`<main><form class="login" @submit=${submit}>
-    <img src=${places.link('/page/icon.svg')} alt=""><h1>Log in to Revtree</h1>
-    ${new URL(location.href).searchParams.has('used') ? html`<p class="problem">This link has been used. Start the command again for a new one, or log in here.</p>` : nothing}
-    <p>Enter a token. An administrator makes one with <code>revtree token NAME</code>.</p>
-    <label>Token <input type="password" name="token" autocomplete="current-password" required></label>
-    <button class="main">Log in</button> <output role="alert"></output>
-  </form></main>`;
+  return html`<main>
+    <form class="login" @submit=${submit}>
+      <img src=${places.link('/page/icon.svg')} alt="" />
+      <h1>Log in to Revtree</h1>
+      ${
+        new URL(location.href).searchParams.has('used')
+          ? html`<p class="problem">This link has been used. Start the command again for a new one, or log in here.</p>`
+          : nothing
+      }
+      <p>Enter a token. An administrator makes one with <code>revtree token NAME</code>.</p>
+      <label>Token <input type="password" name="token" autocomplete="current-password" required /></label>
+      <button class="main">Log in</button> <output role="alert"></output>
+    </form>
+  </main>`;
 }

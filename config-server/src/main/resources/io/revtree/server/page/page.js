@@ -17,9 +17,17 @@ import {refsView} from './refs.js';
 import {treeView} from './tree.js';
 
 /** @type {Map<string, ViewLoader>} */
-const VIEWS = new Map(Object.entries({
-  '': treeView, tree: treeView, commit: commitView, log: logView, find: findView, compare: compareView, branches: refsView,
-}));
+const VIEWS = new Map(
+  Object.entries({
+    '': treeView,
+    tree: treeView,
+    commit: commitView,
+    log: logView,
+    find: findView,
+    compare: compareView,
+    branches: refsView,
+  }),
+);
 
 const SLOW_MILLIS = 400;
 const AWAY = 'This may be out of date';
@@ -66,11 +74,14 @@ function tell(text) {
   draw();
 }
 
-const updates = live(() => {
-  if (isLoading) return false; // a place that is slow to load would never appear
-  if (!element('form.fields')) page.again();
-  return true;
-}, () => draw());
+const updates = live(
+  () => {
+    if (isLoading) return false; // a place that is slow to load would never appear
+    if (!element('form.fields')) page.again();
+    return true;
+  },
+  () => draw(),
+);
 
 /**
  * Loads the view of the URL, and shows it once it is complete, so that nothing flickers.
@@ -90,7 +101,7 @@ async function show({isUpdate = false, scroll} = {}) {
       shown = {url}; // the bar at the top, while the rest is read
       draw();
     }
-    next = drafts.viewOf(entry) ?? await load(page, url, isUpdate);
+    next = drafts.viewOf(entry) ?? (await load(page, url, isUpdate));
   } catch (caught) {
     const problem = asProblem(caught);
     if (mine !== turn) return;
@@ -131,10 +142,13 @@ async function show({isUpdate = false, scroll} = {}) {
 function askForLogin() {
   shown = null;
   updates.watch('');
-  render(loginForm(() => {
-    caller = null;
-    return show({scroll: 0});
-  }), document.body);
+  render(
+    loginForm(() => {
+      caller = null;
+      return show({scroll: 0});
+    }),
+    document.body,
+  );
   element('.login input')?.focus();
 }
 
@@ -160,18 +174,49 @@ function draw() {
  */
 function frame(url, content) {
   /** @type {(route: string, text: string) => unknown} */
-  const link = (route, text) => html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
+  const link = (route, text) =>
+    html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
   return html`<header class="top">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
-      <a class="brand" href=${places.href('/')}><img src=${places.link('/page/icon.svg')} alt="">Revtree</a>
-      <nav aria-label="Main">${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}</nav>
+      <a class="brand" href=${places.href('/')}><img src=${places.link('/page/icon.svg')} alt="" />Revtree</a>
+      <nav aria-label="Main">
+        ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
+      </nav>
       <form role="search" @submit=${(/** @type {Event} */ event) => search(url, entered(submitted(event), 'text'))}>
-        <input type="search" name="text" placeholder="Name, path, or vlan=7" aria-label="Search by name, path, or field and value" autocomplete="off" spellcheck="false" .value=${url.searchParams.get('text') ?? ''}>
-        <button type="button" class="quiet" aria-label="Keyboard shortcuts" title="Keyboard shortcuts" @click=${showKeys}>?</button>
+        <input
+          type="search"
+          name="text"
+          placeholder="Name, path, or vlan=7"
+          aria-label="Search by name, path, or field and value"
+          autocomplete="off"
+          spellcheck="false"
+          .value=${url.searchParams.get('text') ?? ''}
+        />
+        <button
+          type="button"
+          class="quiet"
+          aria-label="Keyboard shortcuts"
+          title="Keyboard shortcuts"
+          @click=${showKeys}
+        >
+          ?
+        </button>
       </form>
-      <span class="who">${updates.state === 'off' ? nothing : html`<span class="live ${updates.state}" title=${updates.state === 'on' ? 'Changes appear as they are made' : 'No connection; trying again'}>${updates.state === 'on' ? 'live' : 'offline'}</span>`}
-        <span title=${caller ? `Role: ${caller.role}` : nothing}>${caller?.name}${caller?.role === 'read' ? ' · read only' : ''}</span>
-        ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span>
+      <span class="who"
+        >${
+          updates.state === 'off'
+            ? nothing
+            : html`<span
+                class="live ${updates.state}"
+                title=${updates.state === 'on' ? 'Changes appear as they are made' : 'No connection; trying again'}
+                >${updates.state === 'on' ? 'live' : 'offline'}</span
+              >`
+        }
+        <span title=${caller ? `Role: ${caller.role}` : nothing}
+          >${caller?.name}${caller?.role === 'read' ? ' · read only' : ''}</span
+        >
+        ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
+      >
     </header>
     <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>`;
 }
@@ -244,7 +289,16 @@ addEventListener('popstate', (event) => {
 
 document.addEventListener('click', (event) => {
   const href = event.target instanceof Element && event.target.closest('a[href^="/"]')?.getAttribute('href');
-  if (!href || event.defaultPrevented || event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
+  if (
+    !href ||
+    event.defaultPrevented ||
+    event.button ||
+    event.metaKey ||
+    event.ctrlKey ||
+    event.shiftKey ||
+    event.altKey
+  )
+    return;
   event.preventDefault();
   page.go(href);
 });

@@ -19,7 +19,9 @@ async function listChange({path, list}, from, to) {
   const change = changes.find((one) => one.kind === 'LIST' && one.path === list);
   if (!change) return null;
   const [position, ...below] = places.segments(path.slice(list.length));
-  const [before, after] = [change.before, change.after].map((owner) => [...owner?.[change.fields[0]] ?? []].map((child) => toJson(child)));
+  const [before, after] = [change.before, change.after].map((owner) =>
+    [...(owner?.[change.fields[0]] ?? [])].map((child) => toJson(child)),
+  );
   return {position: Number(position), below, before, after};
 }
 
@@ -38,10 +40,16 @@ export async function follow({place, head}, newest, fields) {
   if (!change) return asSeen;
   const {position, below, before, after} = change;
   // Equal children are told apart by their order, which is certain only if none of them came or went.
-  const [from, to] = [before, after].map((children) => children.flatMap((child, i) => (child === before[position] ? [i] : [])));
-  if (from.length && from.length === to.length) return {path: [place.list, to[from.indexOf(position)], ...below].join('/'), base: newest};
+  const [from, to] = [before, after].map((children) =>
+    children.flatMap((child, i) => (child === before[position] ? [i] : [])),
+  );
+  if (from.length && from.length === to.length)
+    return {path: [place.list, to[from.indexOf(position)], ...below].join('/'), base: newest};
 
-  const isInPlace = from.length === 1 && before.length === after.length && before.every((child, i) => i === position || child === after[i]);
+  const isInPlace =
+    from.length === 1 &&
+    before.length === after.length &&
+    before.every((child, i) => i === position || child === after[i]);
   if (!fields || below.length || !isInPlace) return asSeen;
   const theirs = differing(JSON.parse(before[position]), JSON.parse(after[position]));
   const values = theirs.some((name) => fields.includes(name)) ? null : await stateAt(place.path, newest);
@@ -59,5 +67,8 @@ export async function hasShifted(place, from, to) {
   const change = await listChange(place, from, to);
   if (!change) return false;
   const {position, before, after} = change;
-  return before[position] !== after[position] && (after.length < before.length || after.includes(before[position]) || before.includes(after[position]));
+  return (
+    before[position] !== after[position] &&
+    (after.length < before.length || after.includes(before[position]) || before.includes(after[position]))
+  );
 }

@@ -66,9 +66,10 @@ async function previews(change, chosen, tries = TRIES) {
 }
 
 /** @type {(change: Proposal, chosen: Map<string, Side>) => Promise<Plan>} */
-const planOf = (change, chosen) => previews(change, chosen).catch((problem) => {
-  throw change.seen ? explained(change.seen, problem) : problem;
-});
+const planOf = (change, chosen) =>
+  previews(change, chosen).catch((problem) => {
+    throw change.seen ? explained(change.seen, problem) : problem;
+  });
 
 /**
  * Proposes a change. Only a change that the user has seen is committed: if others alter it meanwhile, the user sees the new
@@ -111,10 +112,11 @@ export async function proposal(page, change) {
     draw();
   };
   /** @type {(path: string, side: Side) => void} */
-  const choose = (path, side) => attempt(() => {
-    chosen.set(path, side);
-    return plan();
-  });
+  const choose = (path, side) =>
+    attempt(() => {
+      chosen.set(path, side);
+      return plan();
+    });
   /**
    * Commits the previewed change, unless the preview is outdated.
    * @param {string} message
@@ -146,18 +148,37 @@ export async function proposal(page, change) {
   const view = () => {
     const {result, conflicts, lists} = planned;
     return html`<form @submit=${submit}>
-    <h1 id="proposal-title">${change.title}</h1>
-    <div class="plan">
-    ${conflicts.length ? html`${choices(conflicts, lists, change.sides, chosen, choose)}<h2>The change</h2>` : nothing}
-    ${result ? changes(result.changes, result.change_count, false) : html`<p class="empty panel">Choose above, and see it here.</p>`}
-    </div>
-    <div class="decision">
-    <label>Why? <input name="message" value=${change.message.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX)} maxlength="2000" autocomplete="off"></label>
-    ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
-    <footer><span>The commit will be by <b>${page.caller.name}</b>.</span>
-      <button type="button" @click=${() => dialog.close()}>Cancel</button>
-      <button class="main" ?disabled=${!result?.change_count}>${change.action}</button></footer></div>
-  </form>`;
+      <h1 id="proposal-title">${change.title}</h1>
+      <div class="plan">
+        ${
+          conflicts.length
+            ? html`${choices(conflicts, lists, change.sides, chosen, choose)}
+                <h2>The change</h2>`
+            : nothing
+        }
+        ${
+          result
+            ? changes(result.changes, result.change_count, false)
+            : html`<p class="empty panel">Choose above, and see it here.</p>`
+        }
+      </div>
+      <div class="decision">
+        <label
+          >Why?
+          <input
+            name="message"
+            value=${change.message.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX)}
+            maxlength="2000"
+            autocomplete="off"
+        /></label>
+        ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+        <footer>
+          <span>The commit will be by <b>${page.caller.name}</b>.</span>
+          <button type="button" @click=${() => dialog.close()}>Cancel</button>
+          <button class="main" ?disabled=${!result?.change_count}>${change.action}</button>
+        </footer>
+      </div>
+    </form>`;
   };
 
   draw();

@@ -34,8 +34,11 @@ export async function refsView(page) {
     const name = entered(form, 'ref');
     try {
       // Without the condition, the server would move a tag, and nothing else may lead to its commit.
-      await write(page, {method: 'PUT', kind, name, conditions: {'If-None-Match': '*'}},
-        `There is a ${one} ${name} already; choose another name, or delete it first.`);
+      await write(
+        page,
+        {method: 'PUT', kind, name, conditions: {'If-None-Match': '*'}},
+        `There is a ${one} ${name} already; choose another name, or delete it first.`,
+      );
       form.reset();
       report(form, '');
     } catch (problem) {
@@ -43,27 +46,75 @@ export async function refsView(page) {
     }
   };
   /** @type {(kind: Kind, name: string, commit: Commit) => () => Promise<void>} */
-  const remove = (kind, name, commit) => page.action(async () => {
-    if (!confirm(`Delete ${name}? The commits that nothing else leads to are dropped later.`)) return;
-    await write(page, {method: 'DELETE', kind, name, conditions: {'If-Match': `"${commit.id}"`}},
-      `${name} was not deleted, because somebody changed it in the meantime. The list shows it as it is now.`);
-  });
+  const remove = (kind, name, commit) =>
+    page.action(async () => {
+      if (!confirm(`Delete ${name}? The commits that nothing else leads to are dropped later.`)) return;
+      await write(
+        page,
+        {method: 'DELETE', kind, name, conditions: {'If-Match': `"${commit.id}"`}},
+        `${name} was not deleted, because somebody changed it in the meantime. The list shows it as it is now.`,
+      );
+    });
   /** @param {string} name */
-  const merge = (name) => html`<button class="small" aria-label="Merge into ${branch}: ${name}" @click=${page.action(() => page.propose({
-    title: `Merge ${name} into ${branch}`, action: 'Merge', message: `Merge ${name}`, sides: [branch, name],
-    // Commits on other branches do not update this list.
-    request: async () => ({url: withQuery('/v1/merge', {rev: (await get('/v1/branches', {name})).id})}),
-  }))}>Merge into ${branch}</button>`;
+  const merge = (name) =>
+    html`<button
+      class="small"
+      aria-label="Merge into ${branch}: ${name}"
+      @click=${page.action(() =>
+        page.propose({
+          title: `Merge ${name} into ${branch}`,
+          action: 'Merge',
+          message: `Merge ${name}`,
+          sides: [branch, name],
+          // Commits on other branches do not update this list.
+          request: async () => ({url: withQuery('/v1/merge', {rev: (await get('/v1/branches', {name})).id})}),
+        }),
+      )}
+    >
+      Merge into ${branch}
+    </button>`;
   /** @type {(kind: Kind, one: string, all: Record<string, Commit>, merges: boolean) => unknown} */
-  const list = (kind, one, all, merges) => html`<div class="panel">
-      ${Object.entries(all).map(([name, commit]) => html`<div class="ref"><a class="item" href=${places.href('/', name === branch && merges ? '' : name)}><bdi>${name}</bdi></a>
-        ${commitLink(commit)}
-        ${name === branch && merges ? nothing : html`<span class="do"><a class="button small" href=${places.link('/compare', merges ? {from: branch, to: name, merge_base: '1'} : {from: name, to: branch})}>Compare with ${branch}</a>
-          ${merges && page.canWrite() ? merge(name) : nothing}
-          ${page.canWrite() ? html`<button class="small" aria-label="Delete ${name}" @click=${remove(kind, name, commit)}>Delete</button>` : nothing}</span>`}</div>`)}
-      ${Object.keys(all).length ? nothing : html`<p class="empty">There are no ${kind}.</p>`}</div>
-    ${page.canWrite() ? html`<form class="pager" @submit=${create(kind, one)}><label>New ${one} <input name="ref" required autocomplete="off"></label>
-      <button>Create at the newest commit</button> <output role="alert"></output></form>` : nothing}`;
+  const list = (kind, one, all, merges) =>
+    html`<div class="panel">
+        ${Object.entries(all).map(
+          ([name, commit]) =>
+            html`<div class="ref">
+              <a class="item" href=${places.href('/', name === branch && merges ? '' : name)}><bdi>${name}</bdi></a>
+              ${commitLink(commit)}
+              ${
+                name === branch && merges
+                  ? nothing
+                  : html`<span class="do"
+                      ><a
+                        class="button small"
+                        href=${places.link(
+                          '/compare',
+                          merges ? {from: branch, to: name, merge_base: '1'} : {from: name, to: branch},
+                        )}
+                        >Compare with ${branch}</a
+                      >
+                      ${merges && page.canWrite() ? merge(name) : nothing}
+                      ${
+                        page.canWrite()
+                          ? html`<button class="small" aria-label="Delete ${name}" @click=${remove(kind, name, commit)}>
+                              Delete
+                            </button>`
+                          : nothing
+                      }</span
+                    >`
+              }
+            </div>`,
+        )}
+        ${Object.keys(all).length ? nothing : html`<p class="empty">There are no ${kind}.</p>`}
+      </div>
+      ${
+        page.canWrite()
+          ? html`<form class="pager" @submit=${create(kind, one)}>
+              <label>New ${one} <input name="ref" required autocomplete="off" /></label>
+              <button>Create at the newest commit</button> <output role="alert"></output>
+            </form>`
+          : nothing
+      }`;
   return {
     title: 'Branches and tags',
     pattern: '/**',

@@ -81,9 +81,16 @@ export function summary(changes) {
   const line = ({path, kind, before, after}) => {
     const [first, ...more] = kind === 'UPDATE' ? differences(before ?? {}, after ?? {}) : [];
     const what = kind === 'ADD' ? 'added' : kind === 'REMOVE' ? 'removed' : first ? step(first) : 'changed';
-    return html`<li><a href=${places.href(path)}><bdi>${path === '/' ? 'tree' : path}</bdi></a> ${what}${more.length ? ` and ${more.length} more` : nothing}</li>`;
+    return html`<li>
+      <a href=${places.href(path)}><bdi>${path === '/' ? 'tree' : path}</bdi></a>
+      ${what}${more.length ? ` and ${more.length} more` : nothing}
+    </li>`;
   };
-  return changes.length ? html`<ul class="steps">${tops.slice(0, SUMMARY).map(line)}${tops.length > SUMMARY ? html`<li>…</li>` : nothing}</ul>` : nothing;
+  return changes.length
+    ? html`<ul class="steps">
+        ${tops.slice(0, SUMMARY).map(line)}${tops.length > SUMMARY ? html`<li>…</li>` : nothing}
+      </ul>`
+    : nothing;
 }
 
 /**
@@ -98,11 +105,25 @@ export function steps(path, log, before, after) {
   const entry = (commit) => {
     const [old, now] = [before.get(commit.id), after.get(commit.id)];
     const changed = old && now ? differences(old, now) : [];
-    return html`<li>${commitLink(commit)}
-      <a class="then" href=${places.href(path, commit.id)} aria-label="State at ${commit.id.slice(0, 12)}">View this state</a>
-      ${changed.length ? html`<ul class="steps">${changed.map((one) => html`<li>${step(one)}</li>`)}</ul>` : nothing}</li>`;
+    return html`<li>
+      ${commitLink(commit)}
+      <a class="then" href=${places.href(path, commit.id)} aria-label="State at ${commit.id.slice(0, 12)}"
+        >View this state</a
+      >
+      ${
+        changed.length
+          ? html`<ul class="steps">
+              ${changed.map((one) => html`<li>${step(one)}</li>`)}
+            </ul>`
+          : nothing
+      }
+    </li>`;
   };
-  return html`<div class="panel"><ol class="log">${log.commits.map(entry)}</ol>
-      ${log.commits.length ? nothing : html`<p class="empty">No commit has changed this.</p>`}</div>
+  return html`<div class="panel">
+      <ol class="log">
+        ${log.commits.map(entry)}
+      </ol>
+      ${log.commits.length ? nothing : html`<p class="empty">No commit has changed this.</p>`}
+    </div>
     ${log.next ? html`<p class="pager"><a href=${places.link('/log', {path})}>The whole history</a></p>` : nothing}`;
 }

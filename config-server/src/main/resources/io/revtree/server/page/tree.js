@@ -28,7 +28,9 @@ export async function treeView(page, url, isUpdate) {
     title: places.title(path),
     pattern: at ? '' : places.child(path, place.container ? '*' : '**'),
     commit: head,
-    content: place.container ? await container(page, url, seen) : (await node(page, url, seen, isUpdate)) ?? (await missing(page, seen)),
+    content: place.container
+      ? await container(page, url, seen)
+      : ((await node(page, url, seen, isUpdate)) ?? (await missing(page, seen))),
   };
 }
 
@@ -56,7 +58,7 @@ async function node(page, url, seen, isUpdate) {
     statesOf(path, log.commits, (commit) => commit.id),
   ]);
 
-  const isShifted = commit && await hasShifted(place, commit.id, head);
+  const isShifted = commit && (await hasShifted(place, commit.id, head));
   const changed = isUpdate && last.path === path ? differing(last.values, values) : [];
   last = {path, values};
   const editable = place.fields.filter((field) => !field.key && !field.access);
@@ -73,26 +75,54 @@ async function node(page, url, seen, isUpdate) {
     return made && places.href(made.path);
   };
   return html`${crumbs(path, at)}
-      <div class="head"><h1 tabindex="-1"><bdi>${path === '/' ? values.name || 'The tree' : places.title(path)}</bdi></h1>
-        <div class="actions">
-          ${at || isEdited || !page.canWrite() ? nothing : html`
-            ${editable.length ? html`<a class="button" href=${places.href(path, '', {edit: '1'})}>Edit</a>` : nothing}
-            ${place.in_container ? html`<button @click=${page.action(remove)}>Remove</button>` : nothing}`}
-          ${earlier && !isEdited ? html`<a class="button" href=${places.link('/compare', {a: path, b: path, from: earlier, to: at || page.caller.branch})}>Compare</a>` : nothing}
-        </div></div>
-      ${past(page, seen, !now)}
-      ${isEdited ? form(page, editable, values, places.href(path), save) : fields(page, seen, {values, now: isShifted ? null : now, origins, changed})}
-      ${children(seen)}
-      <h2>History</h2>
-      ${steps(path, log, before, after)}`;
+    <div class="head">
+      <h1 tabindex="-1"><bdi>${path === '/' ? values.name || 'The tree' : places.title(path)}</bdi></h1>
+      <div class="actions">
+        ${
+          at || isEdited || !page.canWrite()
+            ? nothing
+            : html` ${
+                editable.length ? html`<a class="button" href=${places.href(path, '', {edit: '1'})}>Edit</a>` : nothing
+              }
+              ${place.in_container ? html`<button @click=${page.action(remove)}>Remove</button>` : nothing}`
+        }
+        ${
+          earlier && !isEdited
+            ? html`<a
+                class="button"
+                href=${places.link('/compare', {a: path, b: path, from: earlier, to: at || page.caller.branch})}
+                >Compare</a
+              >`
+            : nothing
+        }
+      </div>
+    </div>
+    ${past(page, seen, !now)}
+    ${
+      isEdited
+        ? form(page, editable, values, places.href(path), save)
+        : fields(page, seen, {values, now: isShifted ? null : now, origins, changed})
+    }
+    ${children(seen)}
+    <h2>History</h2>
+    ${steps(path, log, before, after)}`;
 }
 
 /** @param {Seen} seen */
 function children({place, at}) {
   if (!place.children.length) return nothing;
-  return html`<h2>Inside</h2><ul class="children">${place.children.map(
-    (child) => html`<li><a class="item" href=${places.href(places.child(place.path, child.name), at)}>${child.name} <small>${
-      child.container ? child.count?.toLocaleString('en') : child.set ? '' : 'not set'}</small></a></li>`)}</ul>`;
+  return html`<h2>Inside</h2>
+    <ul class="children">
+      ${place.children.map(
+        (child) =>
+          html`<li>
+            <a class="item" href=${places.href(places.child(place.path, child.name), at)}
+              >${child.name}
+              <small>${child.container ? child.count?.toLocaleString('en') : child.set ? '' : 'not set'}</small></a
+            >
+          </li>`,
+      )}
+    </ul>`;
 }
 
 /**
@@ -101,18 +131,44 @@ function children({place, at}) {
  * @param {Seen} seen
  */
 async function missing(page, seen) {
-  const {place: {path}, at, head} = seen;
+  const {
+    place: {path},
+    at,
+    head,
+  } = seen;
   /** @type {Commit | undefined} */
   const removal = at ? undefined : (await get('/v1/log', {path, at: head, limit: 1})).commits[0];
   const before = removal?.parents[0];
   const parent = places.above(path);
   return html`${crumbs(path, at)}
-      <div class="head"><h1 tabindex="-1"><bdi>${places.title(path)}</bdi></h1></div>
-      <div class="panel blank">${before
-        ? html`<p><b>It was removed.</b></p><p>${commitLink(removal)}</p>
-          <p>${page.canWrite() ? html`<button class="main" @click=${page.action(() => edits.restore(page, seen, before, `Bring ${places.title(path)} back`))}>Bring it back</button>` : nothing}
-            <a class="button" href=${places.href(path, before)}>See it as it was</a></p>`
-        : html`<p><b>There is nothing here${at ? ' at this time' : ''}.</b></p>
-          <p>${at ? html`<a class="button" href=${places.href(path)}>Show the newest</a>` : nothing}
-            <a class="button" href=${places.href(parent, at)}>Go to ${places.title(parent)}</a></p>`}</div>`;
+    <div class="head">
+      <h1 tabindex="-1"><bdi>${places.title(path)}</bdi></h1>
+    </div>
+    <div class="panel blank">
+      ${
+        before
+          ? html`<p><b>It was removed.</b></p>
+              <p>${commitLink(removal)}</p>
+              <p>
+                ${
+                  page.canWrite()
+                    ? html`<button
+                        class="main"
+                        @click=${page.action(() =>
+                          edits.restore(page, seen, before, `Bring ${places.title(path)} back`),
+                        )}
+                      >
+                        Bring it back
+                      </button>`
+                    : nothing
+                }
+                <a class="button" href=${places.href(path, before)}>See it as it was</a>
+              </p>`
+          : html`<p><b>There is nothing here${at ? ' at this time' : ''}.</b></p>
+              <p>
+                ${at ? html`<a class="button" href=${places.href(path)}>Show the newest</a>` : nothing}
+                <a class="button" href=${places.href(parent, at)}>Go to ${places.title(parent)}</a>
+              </p>`
+      }
+    </div>`;
 }

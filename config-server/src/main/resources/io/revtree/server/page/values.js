@@ -4,7 +4,14 @@ import {toJson} from './json.js';
 import * as places from './places.js';
 
 /** @type {[number, Intl.RelativeTimeFormatUnit][]} */
-const STEPS = [[60, 'second'], [60, 'minute'], [24, 'hour'], [30.4, 'day'], [12, 'month'], [Infinity, 'year']];
+const STEPS = [
+  [60, 'second'],
+  [60, 'minute'],
+  [24, 'hour'],
+  [30.4, 'day'],
+  [12, 'month'],
+  [Infinity, 'year'],
+];
 const relative = new Intl.RelativeTimeFormat('en');
 
 /** @param {string} iso */
@@ -47,12 +54,24 @@ const typeOf = (value) => (value === null ? 'null' : Array.isArray(value) ? 'arr
 export function shown(value, other) {
   if (value === undefined) return html`<span class="unset">not set</span>`;
   const isEmpty = value === null || value === '' || (typeof value === 'object' && !Object.keys(value).length);
-  if (isEmpty || (other !== undefined && typeOf(other) !== typeOf(value))) return html`<span class="value">${toJson(value)}</span>`;
+  if (isEmpty || (other !== undefined && typeOf(other) !== typeOf(value)))
+    return html`<span class="value">${toJson(value)}</span>`;
   if (typeof value !== 'object') return html`<span class="value">${String(value)}</span>`;
   /** @param {string | number} key */
   const inner = (key) => shown(value[key], other && Object.hasOwn(other, key) ? other[key] : undefined);
-  if (Array.isArray(value)) return html`<ul class="list">${value.map((item, i) => html`<li>${Array.isArray(item) ? shown(toJson(item)) : inner(i)}</li>`)}</ul>`;
-  return html`<dl class="entries">${Object.keys(value).map((key) => html`<div><dt>${key || places.EMPTY_KEY}</dt><dd>${inner(key)}</dd></div>`)}</dl>`;
+  if (Array.isArray(value))
+    return html`<ul class="list">
+      ${value.map((item, i) => html`<li>${Array.isArray(item) ? shown(toJson(item)) : inner(i)}</li>`)}
+    </ul>`;
+  return html`<dl class="entries">
+    ${Object.keys(value).map(
+      (key) =>
+        html`<div>
+          <dt>${key || places.EMPTY_KEY}</dt>
+          <dd>${inner(key)}</dd>
+        </div>`,
+    )}
+  </dl>`;
 }
 
 /** @param {Commit} commit */
@@ -63,7 +82,9 @@ export const firstLine = (commit) => commit.message.split('\n')[0];
  * @param {Commit} commit
  */
 export const commitLink = (commit) =>
-  html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a>`;
+  html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}
+    ><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a
+  >`;
 
 /**
  * Returns the names of the fields that differ between two states of a node, either of which can be null.
@@ -71,7 +92,9 @@ export const commitLink = (commit) =>
  * @param {Values | null} after
  */
 export const differing = (before, after) =>
-  [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter((name) => toJson(before?.[name]) !== toJson(after?.[name]));
+  [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter(
+    (name) => toJson(before?.[name]) !== toJson(after?.[name]),
+  );
 
 const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'changed'};
 
@@ -81,30 +104,52 @@ const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'change
  */
 export function changes(list, count = list.length, isLinked = true) {
   if (!list.length) return html`<p class="empty panel">There is no difference.</p>`;
-  return html`<ol class="changes">${list.map(
-    (change) => html`<li class=${KINDS[change.kind]}>
-      <div class="place"><span class="kind">${KINDS[change.kind]}</span> ${isLinked
-        ? html`<a href=${places.href(change.path)}>${change.path}</a>`
-        : html`<bdi>${change.path}</bdi>`}</div>
-      ${fields(change)}
-    </li>`)}</ol>
-    ${count > list.length ? html`<p class="note">… and ${(count - list.length).toLocaleString('en')} more changes.</p>` : nothing}`;
+  return html`<ol class="changes">
+      ${list.map(
+        (change) =>
+          html`<li class=${KINDS[change.kind]}>
+            <div class="place">
+              <span class="kind">${KINDS[change.kind]}</span> ${
+                isLinked
+                  ? html`<a href=${places.href(change.path)}>${change.path}</a>`
+                  : html`<bdi>${change.path}</bdi>`
+              }
+            </div>
+            ${fields(change)}
+          </li>`,
+      )}
+    </ol>
+    ${
+      count > list.length
+        ? html`<p class="note">… and ${(count - list.length).toLocaleString('en')} more changes.</p>`
+        : nothing
+    }`;
 }
 
 /** @param {Change} change */
 function fields(change) {
   const {kind, before, after} = change;
-  const names = kind === 'UPDATE' || kind === 'LIST'
-    ? [...new Set(change.fields.map((field) => field.split('.')[0]))]
-    : Object.keys(after ?? before ?? {});
+  const names =
+    kind === 'UPDATE' || kind === 'LIST'
+      ? [...new Set(change.fields.map((field) => field.split('.')[0]))]
+      : Object.keys(after ?? before ?? {});
   /** @param {string} name */
   const row = (name) => {
-    const [old, now] = kind === 'LIST' ? itemsThatDiffer(change) : [shown(before?.[name], after?.[name]), shown(after?.[name], before?.[name])];
-    return html`<tr><th scope="row">${name}</th>
+    const [old, now] =
+      kind === 'LIST'
+        ? itemsThatDiffer(change)
+        : [shown(before?.[name], after?.[name]), shown(after?.[name], before?.[name])];
+    return html`<tr>
+      <th scope="row">${name}</th>
       ${kind === 'ADD' ? nothing : html`<td class="before">${old}</td>`}
-      ${kind === 'REMOVE' ? nothing : html`<td class="after">${now}</td>`}</tr>`;
+      ${kind === 'REMOVE' ? nothing : html`<td class="after">${now}</td>`}
+    </tr>`;
   };
-  return html`<table><tbody>${names.map(row)}</tbody></table>`;
+  return html`<table>
+    <tbody>
+      ${names.map(row)}
+    </tbody>
+  </table>`;
 }
 
 /**
