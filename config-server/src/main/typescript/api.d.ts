@@ -1,6 +1,7 @@
 // The answers of the server, as far as the page reads them. openapi.json describes all of them.
 
 /** The own fields of a node, in protobuf's JSON. Only the schema knows their types. */
+// biome-ignore lint/suspicious/noExplicitAny: the types differ from tree to tree
 type Values = Record<string, any>;
 
 interface Caller {

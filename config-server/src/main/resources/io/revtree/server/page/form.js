@@ -174,7 +174,7 @@ function submitLine(event) {
 const changedValues = (fields) =>
   Object.fromEntries(
     controls().flatMap((control, i) =>
-      isChanged(control) ? [[fields[i].name, valueOf(fields[i], textOf(control))]] : [],
+      isChanged(control) ? [[fields[i].name, parsed(fields[i], textOf(control))]] : [],
     ),
   );
 
@@ -202,7 +202,7 @@ function textOf(control) {
  * @param {Field} field
  * @param {string} text
  */
-function valueOf(field, text) {
+function parsed(field, text) {
   if (!isJson(field)) return text === '' ? undefined : typeOf(field) === 'bool' ? text === 'true' : text;
   try {
     return text.trim() ? new TypedJson(text) : undefined;

@@ -53,7 +53,8 @@ const page = {
   async go(url, {discards = false} = {}) {
     if (!discards && !shown?.isLeft && !drafts.mayLeave()) return;
     leave(discards);
-    history.pushState({entry: (entry = Math.max(entry + 1, Date.now()))}, '', url);
+    entry = Math.max(entry + 1, Date.now());
+    history.pushState({entry}, '', url);
     await show({scroll: 0});
   },
   again: () => show({isUpdate: true}),

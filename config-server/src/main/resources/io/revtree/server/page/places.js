@@ -42,8 +42,7 @@ export const revision = (at) => (at.length === 64 ? at.slice(0, 12) : at);
  * Returns a text as a part of a path. Commas stay: they separate the parts of a key that has several.
  * @param {string} text
  */
-export const segment = (text) =>
-  text.replace(/[%/*\u0000-\u001f\u007f-\u009f]/g, (one) => encodeURIComponent(one).replace('*', '%2A'));
+export const segment = (text) => text.replace(/[%/*\p{Cc}]/gu, (one) => encodeURIComponent(one).replace('*', '%2A'));
 
 /**
  * Returns a URL of the page, with the prefix of a proxy.
