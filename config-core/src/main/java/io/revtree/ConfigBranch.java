@@ -12,7 +12,7 @@ import io.revtree.commit.HookedAttempt;
 import io.revtree.commit.PinnedMerge;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.hooks.Worktree;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.CommitPatch;
@@ -20,7 +20,7 @@ import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
 import io.revtree.schema.TreeSchema;
 import io.revtree.thread.Retries;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
@@ -227,11 +227,11 @@ public class ConfigBranch extends TreeEditor {
         if (joined != null) {
             return ConfigTransaction.within(joined, repository, branch, options.isStrict(), edits);
         }
-        long began = Threads.nanoTime();
+        long began = SystemCalls.nanoTime();
         long limit = repository.settings().commitTimeout().toNanos();
         Retries retries = new Retries(TRANSACT_TRIES_MAX);
         RuntimeException lost = null;
-        while ((lost == null || Threads.nanoTime() - began < limit) && retries.next()) {
+        while ((lost == null || SystemCalls.nanoTime() - began < limit) && retries.next()) {
             if (lost != null) {
                 branch.follow(); // the head known before the pause is outdated
             }
@@ -330,7 +330,7 @@ public class ConfigBranch extends TreeEditor {
     public Stream<ConfigEvent> history(String pattern) {
         PathPattern wanted = PathPattern.parse(fromRoot(pattern));
         BranchHead head = knownHead();
-        Cuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
         return new PatternHistory(repository, wanted).of(head.commit()).map(this::event);
     }
 

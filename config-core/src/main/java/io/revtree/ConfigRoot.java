@@ -2,11 +2,11 @@ package io.revtree;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import io.revtree.collect.GarbageCollector;
-import io.revtree.collect.Pruner;
 import io.revtree.commit.Branches;
+import io.revtree.gc.GarbageCollector;
+import io.revtree.gc.Pruner;
 import io.revtree.history.CommitObject;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.history.MergeBases;
 import io.revtree.object.ObjectReader;
 import io.revtree.prolly.ChunkRules;
@@ -325,7 +325,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Commit mergeBase(String one, String other) {
         Repository repository = repository();
-        Cuts unused = repository.commits().reloadCuts();
+        HistoryCuts unused = repository.commits().reloadCuts();
         List<CommitObject> bases =
                 new MergeBases(repository.commits()).of(repository.find(one), repository.find(other));
         if (bases.isEmpty()) {
@@ -702,7 +702,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public boolean landed(TransactionId id) {
         Repository repository = repository();
-        Cuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
         return repository
                 .commits()
                 .all(repository.branches().values())

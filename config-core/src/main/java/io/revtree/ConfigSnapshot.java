@@ -1,7 +1,7 @@
 package io.revtree;
 
 import io.revtree.history.CommitObject;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.repository.Blame;
 import io.revtree.repository.PathLog;
 import io.revtree.repository.Repository;
@@ -142,7 +142,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     /** Returns the repository after reading which commits other processes pruned. */
     private Repository upToDate() {
-        Cuts unused = repository.commits().reloadCuts();
+        HistoryCuts unused = repository.commits().reloadCuts();
         return repository;
     }
 

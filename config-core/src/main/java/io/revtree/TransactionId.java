@@ -1,6 +1,6 @@
 package io.revtree;
 
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
@@ -19,7 +19,7 @@ public record TransactionId(long high, long low) {
      * @return the id
      */
     public static TransactionId random() {
-        ByteBuffer words = Threads.random(2);
+        ByteBuffer words = SystemCalls.random(2);
         return new TransactionId(words.getLong(), words.getLong());
     }
 

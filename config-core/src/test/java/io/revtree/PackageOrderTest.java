@@ -32,7 +32,7 @@ class PackageOrderTest {
             "io.revtree.refs",
             "io.revtree.repository",
             "io.revtree.commit",
-            "io.revtree.collect",
+            "io.revtree.gc",
             "io.revtree.watch",
             "io.revtree.verify",
             "front door");

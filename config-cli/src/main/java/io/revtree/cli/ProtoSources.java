@@ -179,7 +179,7 @@ final class ProtoSources {
     private void readImports() {
         while (!unread.isEmpty()) {
             Source source = unread.remove();
-            for (ProtoImport each : ProtoImport.of(source.text)) {
+            for (ProtoImport each : ImportLexer.imports(source.text)) {
                 Source found = find(each, source);
                 if (found != null) {
                     source.imports.put(each, found);

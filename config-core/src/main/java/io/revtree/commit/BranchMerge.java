@@ -7,7 +7,7 @@ import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.history.MergeBases;
 import io.revtree.history.PruneRetry;
 import io.revtree.merge.ThreeWayMerge;
@@ -62,11 +62,11 @@ public final class BranchMerge implements CommitAttempt {
     @Override
     public BranchUpdate onto(BranchHead head) {
         Commits commits = repository.commits();
-        Cuts cuts = commits.reloadCuts(); // not older than the head
+        HistoryCuts cuts = commits.reloadCuts(); // not older than the head
         return PruneRetry.read("history", cuts, commits::reloadCuts, now -> next(head, now));
     }
 
-    private BranchUpdate next(BranchHead head, Cuts cuts) {
+    private BranchUpdate next(BranchHead head, HistoryCuts cuts) {
         Commits commits = repository.commits().by(cuts).with(into.unpublished());
         CommitObject ours = head.commit();
         if (commits.isFirstParentAncestor(from, ours)) {
@@ -105,8 +105,8 @@ public final class BranchMerge implements CommitAttempt {
      *
      * @throws PrunedRevisionException if the common ancestors are not known
      */
-    private void checkCommonHistory(Commits commits, Cuts cuts, CommitObject ours) {
-        for (Cuts.Cut cut : cuts.broughtBack()) {
+    private void checkCommonHistory(Commits commits, HistoryCuts cuts, CommitObject ours) {
+        for (HistoryCuts.Cut cut : cuts.broughtBack()) {
             CommitObject back = commits.find(cut.commit());
             if (back != null && commits.descendsFrom(ours, back) != commits.descendsFrom(from, back)) {
                 throw new PrunedRevisionException(

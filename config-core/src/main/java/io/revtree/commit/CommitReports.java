@@ -3,7 +3,7 @@ package io.revtree.commit;
 import io.revtree.ConfigObserver;
 import io.revtree.history.CommitObject;
 import io.revtree.repository.ObserverList;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 
 /** Reports to the {@link ConfigObserver} how commits to a branch ended. Measures nothing if there is none. Immutable. */
@@ -22,7 +22,7 @@ final class CommitReports {
         if (observers.isEmpty()) {
             return;
         }
-        Duration time = Duration.ofNanos(Threads.nanoTime() - pending.arrivedNanos);
+        Duration time = Duration.ofNanos(SystemCalls.nanoTime() - pending.arrivedNanos);
         int tries = pending.losses + 1;
         Throwable fault = pending.fault();
         if (fault != null) {

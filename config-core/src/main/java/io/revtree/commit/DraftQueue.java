@@ -1,6 +1,6 @@
 package io.revtree.commit;
 
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ final class DraftQueue {
         PendingCommit first = waiting.peek();
         return first == null
                 || PendingCommit.BY_ARRIVAL.compare(pending, first) <= 0
-                || (first.asleep && !first.redraft && Threads.nanoTime() - first.arrivedNanos < WAIT_NANOS_MAX);
+                || (first.asleep && !first.redraft && SystemCalls.nanoTime() - first.arrivedNanos < WAIT_NANOS_MAX);
     }
 
     /** Notes that the thread of a commit does not sleep any more. */
@@ -75,7 +75,7 @@ final class DraftQueue {
         if (!waiting.isEmpty()
                 && current != null
                 && current.userCodeDeadlineNanos != 0
-                && Threads.nanoTime() - current.userCodeDeadlineNanos >= 0) {
+                && SystemCalls.nanoTime() - current.userCodeDeadlineNanos >= 0) {
             current.fail(new IllegalStateException("a commit on branch '" + branch
                     + "' was ended because its hooks exceeded their time limit while other commits waited"));
             drafting = null;
@@ -120,7 +120,7 @@ final class DraftQueue {
     /**
      * Limits the time that the thread of a commit may spend in user code while others wait.
      *
-     * @param deadlineNanos on the clock of {@link Threads#nanoTime}; 0 for no limit
+     * @param deadlineNanos on the clock of {@link SystemCalls#nanoTime}; 0 for no limit
      * @return the deadline before
      */
     long setUserCodeDeadline(PendingCommit pending, long deadlineNanos) {

@@ -7,7 +7,7 @@ import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreLimits;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -107,7 +107,7 @@ final class GroupCommit {
             throw new IllegalStateException("this thread is already building a commit on branch '" + branch
                     + "'; make this change part of that commit");
         }
-        long now = Threads.nanoTime();
+        long now = SystemCalls.nanoTime();
         return new PendingCommit(info, attempt, tickets.getAndIncrement(), now, now + timeoutNanos);
     }
 
@@ -127,7 +127,7 @@ final class GroupCommit {
                 queue.fallsAsleep(pending);
                 waitNanos = waitNanos(pending);
             }
-            Threads.parkNanos(this, waitNanos);
+            SystemCalls.parkNanos(this, waitNanos);
         }
     }
 
@@ -181,7 +181,7 @@ final class GroupCommit {
      * withdrawn: it ignores interrupts, and a timeout leaves its outcome unknown.
      */
     private void endIfOverdue(PendingCommit pending) {
-        boolean late = Threads.nanoTime() - pending.deadlineNanos >= 0;
+        boolean late = SystemCalls.nanoTime() - pending.deadlineNanos >= 0;
         if (pending.state == PendingCommit.State.PUBLISHING) {
             if (late) {
                 pending.fail(new UnknownCommitException(
@@ -214,7 +214,7 @@ final class GroupCommit {
 
     /** Returns how long the thread of this commit may sleep before it has to check again. */
     private long waitNanos(PendingCommit pending) {
-        long now = Threads.nanoTime();
+        long now = SystemCalls.nanoTime();
         long nanos = pending.deadlineNanos - now;
         if (queue.isNextAfterUserCode(pending)) {
             nanos = Math.min(nanos, queue.userCodeDeadlineNanos() - now);
@@ -379,11 +379,11 @@ final class GroupCommit {
      * @return whether the code finished within the limit
      */
     boolean limited(long limitNanos, Runnable code) {
-        long deadline = Threads.nanoTime() + limitNanos;
+        long deadline = SystemCalls.nanoTime() + limitNanos;
         PendingCommit own = queue.draftingInThisThread();
         if (own == null) {
             code.run();
-            return Threads.nanoTime() - deadline < 0;
+            return SystemCalls.nanoTime() - deadline < 0;
         }
         long outerDeadline = setUserCodeDeadline(own, deadline);
         try {
@@ -391,7 +391,7 @@ final class GroupCommit {
         } finally {
             setUserCodeDeadline(own, outerDeadline);
         }
-        return queue.isDrafting(own) && Threads.nanoTime() - deadline < 0;
+        return queue.isDrafting(own) && SystemCalls.nanoTime() - deadline < 0;
     }
 
     private long setUserCodeDeadline(PendingCommit pending, long deadlineNanos) {

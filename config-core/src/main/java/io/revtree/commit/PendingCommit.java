@@ -2,7 +2,7 @@ package io.revtree.commit;
 
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +99,7 @@ final class PendingCommit {
     }
 
     void wake() {
-        Threads.unpark(thread);
+        SystemCalls.unpark(thread);
     }
 
     /** Ends with a commit: the new one, or that of the head when nothing changed. */

@@ -1,6 +1,6 @@
 package io.revtree.commit;
 
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,7 +31,7 @@ final class PublishPacing {
     /** Notes that a publish starts. */
     void publishStarted() {
         lingerUntilNanos = 0;
-        startedNanos = Threads.nanoTime();
+        startedNanos = SystemCalls.nanoTime();
     }
 
     /**
@@ -41,7 +41,7 @@ final class PublishPacing {
      * @param ready the number of drafts for the next publish
      */
     void publishEnded(int published, int ready) {
-        long now = Threads.nanoTime();
+        long now = SystemCalls.nanoTime();
         long lingerNanos = Math.min((now - startedNanos) / LINGER_PART, LINGER_NANOS_MAX);
         if (lingerNanos >= SHORT_NANOS) {
             lingerUntilNanos = now + lingerNanos;
@@ -56,6 +56,6 @@ final class PublishPacing {
 
     /** Returns how much longer a leader lingers when so many drafts are ready; 0 or less for not at all. */
     long lingerNanos(int ready) {
-        return lingerUntilNanos == 0 || ready >= lingerFor ? 0 : lingerUntilNanos - Threads.nanoTime();
+        return lingerUntilNanos == 0 || ready >= lingerFor ? 0 : lingerUntilNanos - SystemCalls.nanoTime();
     }
 }

@@ -10,7 +10,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -176,7 +176,7 @@ final class Publisher {
          */
         private boolean mayTry() {
             leader.interrupted |= Thread.interrupted();
-            boolean late = retries.made() > 0 && Threads.nanoTime() - leader.deadlineNanos >= 0;
+            boolean late = retries.made() > 0 && SystemCalls.nanoTime() - leader.deadlineNanos >= 0;
             return !late && retries.next();
         }
 

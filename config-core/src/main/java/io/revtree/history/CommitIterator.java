@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /**
  * Iterates over commits and their ancestors through all parents. Each commit comes once, newest first, and before its
- * parents. Pruned history is bridged as {@link Cuts} describes.
+ * parents. Pruned history is bridged as {@link HistoryCuts} describes.
  *
  * <p>Branches that meet continue as one, so the iterator keeps one commit for each branch that runs side by side, and
  * none that it has returned. Not thread-safe.

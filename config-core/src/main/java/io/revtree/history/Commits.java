@@ -50,15 +50,16 @@ public final class Commits {
 
     private final KvStore store;
     private final ObjectReader reader;
-    private final CutsSource source;
+    private final HistoryCutsSource source;
     private final Map<BlobId, CommitObject> unpublished;
 
     /** Finds commits in a store, in the history that the cuts leave. */
-    public Commits(KvStore store, ObjectReader reader, CutsSource source) {
+    public Commits(KvStore store, ObjectReader reader, HistoryCutsSource source) {
         this(store, reader, source, Map.of());
     }
 
-    private Commits(KvStore store, ObjectReader reader, CutsSource source, Map<BlobId, CommitObject> unpublished) {
+    private Commits(
+            KvStore store, ObjectReader reader, HistoryCutsSource source, Map<BlobId, CommitObject> unpublished) {
         this.store = store;
         this.reader = reader;
         this.source = source;
@@ -71,8 +72,8 @@ public final class Commits {
     }
 
     /** Returns these commits with fixed cuts of history, whatever the cuts in the store become. */
-    public Commits by(Cuts cuts) {
-        return new Commits(store, reader, CutsSource.fixed(cuts), unpublished);
+    public Commits by(HistoryCuts cuts) {
+        return new Commits(store, reader, HistoryCutsSource.fixed(cuts), unpublished);
     }
 
     /** Returns these commits without a cache: each is read from the store every time. */
@@ -81,7 +82,7 @@ public final class Commits {
     }
 
     /** Reads the cuts again, which another process may have changed; returns the present ones. */
-    public Cuts reloadCuts() {
+    public HistoryCuts reloadCuts() {
         return source.reload();
     }
 
@@ -95,7 +96,7 @@ public final class Commits {
      *
      * @throws PrunedRevisionException if they are gone because the commit itself was pruned
      */
-    private <R extends @Nullable Object> R readParents(CommitObject commit, Function<Cuts, R> reading) {
+    private <R extends @Nullable Object> R readParents(CommitObject commit, Function<HistoryCuts, R> reading) {
         try {
             return PruneRetry.read("history", source.cuts(), source::reload, reading);
         } catch (CorruptObjectException e) {
@@ -142,7 +143,7 @@ public final class Commits {
      */
     public @Nullable CommitObject parent(CommitObject commit) {
         return readParents(commit, cuts -> {
-            Cuts.Cut cut = cuts.at(commit.id());
+            HistoryCuts.Cut cut = cuts.at(commit.id());
             BlobId parent = cut == null ? commit.firstParent() : cut.line();
             return parent == null ? null : read(parent);
         });
@@ -280,7 +281,7 @@ public final class Commits {
      */
     private @Nullable CommitObject skipPointer(CommitObject at, long sequence) {
         CommitObject.SkipPointer skipPointer = at.skipPointer();
-        Cuts cuts = source.cuts();
+        HistoryCuts cuts = source.cuts();
         if (skipPointer == null
                 || skipPointer.sequence() < sequence
                 || cuts.at(at.id()) != null

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  *
  * So the cost depends on the number of commits that are newer than the oldest merge base or, if the two histories have
  * separate beginnings, than one of these. The memory depends on the number of branches that run side by side there.
- * Pruned history is bridged as {@link Cuts} describes.
+ * Pruned history is bridged as {@link HistoryCuts} describes.
  *
  * <p>Source: Git's search for merge bases ({@code paint_down_to_common}). Git sorts by dates that may contradict the
  * parents, so it has to search further and to check its results.

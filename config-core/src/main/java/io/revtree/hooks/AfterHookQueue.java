@@ -1,6 +1,6 @@
 package io.revtree.hooks;
 
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -87,7 +87,7 @@ final class AfterHookQueue {
      * Calls the hooks of a commit that this thread made, in their turn, and those of commits whose threads have given
      * up.
      */
-    void call(AfterHookRun mine, HookThread thread) {
+    void call(AfterHookRun mine, ThreadHookState state) {
         if (isOwnToCall(mine) && !mine.reachesAny()) {
             remove(mine.start());
         }
@@ -96,11 +96,11 @@ final class AfterHookQueue {
             if (next == null) {
                 return;
             }
-            thread.setActiveRun(next);
+            state.setActiveRun(next);
             try {
                 next.callHooks();
             } finally {
-                thread.setActiveRun(null);
+                state.setActiveRun(null);
                 remove(next);
             }
         }
@@ -136,7 +136,7 @@ final class AfterHookQueue {
                 if (!own || first == null) {
                     return null;
                 }
-                long left = first.deadline() - Threads.nanoTime();
+                long left = first.deadline() - SystemCalls.nanoTime();
                 if (left > 0) {
                     long unused = moved.awaitNanos(left);
                     continue;
@@ -182,6 +182,6 @@ final class AfterHookQueue {
     }
 
     private void startTurn(AfterHookRun first) {
-        first.setDeadline(Threads.nanoTime() + limitNanos);
+        first.setDeadline(SystemCalls.nanoTime() + limitNanos);
     }
 }

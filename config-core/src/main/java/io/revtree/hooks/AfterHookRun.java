@@ -1,7 +1,7 @@
 package io.revtree.hooks;
 
 import io.revtree.Commit;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import io.revtree.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +26,12 @@ public final class AfterHookRun {
     private record Call(LazyChange change, long untilNanos, AtomicBoolean reported) {
 
         long leftNanos() {
-            return untilNanos - Threads.nanoTime();
+            return untilNanos - SystemCalls.nanoTime();
         }
     }
 
     private final Hooks hooks;
-    private final HookThread thread;
+    private final ThreadHookState state;
     private final int depth;
 
     // Guarded by the lock of AfterHookQueue:
@@ -45,9 +45,9 @@ public final class AfterHookRun {
     private volatile @Nullable Call call;
 
     /** Creates a run for a thread that is about to make a commit. */
-    AfterHookRun(Hooks hooks, HookThread thread, int depth) {
+    AfterHookRun(Hooks hooks, ThreadHookState state, int depth) {
         this.hooks = hooks;
-        this.thread = thread;
+        this.state = state;
         this.depth = depth;
     }
 
@@ -69,14 +69,14 @@ public final class AfterHookRun {
      */
     public void settle() {
         if (hooks.afterHookQueue().claim(this)) {
-            thread.add(this);
+            state.add(this);
         }
-        thread.leave();
+        state.leave();
     }
 
     /** Calls the hooks in this thread when it is their turn. */
     void call() {
-        hooks.afterHookQueue().call(this, thread);
+        hooks.afterHookQueue().call(this, state);
     }
 
     /** Returns the path of the change for which a hook is being called. */
@@ -186,7 +186,7 @@ public final class AfterHookRun {
     }
 
     private void call(ChangeHook hook, LazyChange change) {
-        long until = Threads.nanoTime() + hooks.afterHookQueue().limitNanos();
+        long until = SystemCalls.nanoTime() + hooks.afterHookQueue().limitNanos();
         Call now = new Call(change, until, new AtomicBoolean());
         setDeadline(until);
         call = now;

@@ -12,7 +12,7 @@ import io.revtree.RejectedChangeException;
 import io.revtree.TransactionId;
 import io.revtree.store.StoreException;
 import io.revtree.store.UnknownOutcomeException;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import java.time.Duration;
@@ -121,7 +121,7 @@ public final class Hooks {
      */
     public @Nullable ReadHooks readHooks() {
         HookTree<ReadHook> hooks = reads;
-        return hooks.isEmpty() || HookThread.isReading() ? null : new RegisteredReadHooks(hooks);
+        return hooks.isEmpty() || ThreadHookState.isReading() ? null : new RegisteredReadHooks(hooks);
     }
 
     /** Returns whether no hook is registered or running, so that commits can skip hook handling. */
@@ -167,20 +167,21 @@ public final class Hooks {
      * @throws RejectedChangeException if after hooks have led to further commits too often
      */
     public AfterHookRun afterHookRun() {
-        HookThread thread = HookThread.enter();
-        AfterHookRun outerRun = thread.activeRun();
+        ThreadHookState state = ThreadHookState.enter();
+        AfterHookRun outerRun = state.activeRun();
         int depth = outerRun == null ? 0 : outerRun.depth() + 1;
-        if (depth <= HookThread.DEPTH_MAX && !thread.isFull()) {
-            return new AfterHookRun(this, thread, depth);
+        if (depth <= ThreadHookState.DEPTH_MAX && !state.isFull()) {
+            return new AfterHookRun(this, state, depth);
         }
-        thread.leave();
+        state.leave();
         String path = outerRun == null ? "/" : outerRun.path();
         throw new RejectedChangeException(
                 path,
-                depth > HookThread.DEPTH_MAX
-                        ? "after hooks led to further commits " + HookThread.DEPTH_MAX
+                depth > ThreadHookState.DEPTH_MAX
+                        ? "after hooks led to further commits " + ThreadHookState.DEPTH_MAX
                                 + " times; let a hook edit only if something is left to change"
-                        : "a hook made more than " + HookThread.DUE_MAX + " commits; combine them in one transaction");
+                        : "a hook made more than " + ThreadHookState.DUE_MAX
+                                + " commits; combine them in one transaction");
     }
 
     /** Finds the after hooks that a commit reaches. */
@@ -201,7 +202,7 @@ public final class Hooks {
         if (innermost == null) {
             return null;
         }
-        if (Threads.nanoTime() - innermost.untilNanos() >= 0) {
+        if (SystemCalls.nanoTime() - innermost.untilNanos() >= 0) {
             throw new RejectedChangeException(
                     innermost.path(),
                     (innermost.worktree() == null ? "the function" : "the before hook")
@@ -215,8 +216,8 @@ public final class Hooks {
         if (running.get() == 0) {
             return null;
         }
-        HookThread thread = HookThread.current();
-        RunningHook inner = thread == null ? null : thread.running();
+        ThreadHookState state = ThreadHookState.current();
+        RunningHook inner = state == null ? null : state.running();
         while (inner != null && inner.hooks() != this) {
             inner = inner.outer();
         }
@@ -251,17 +252,17 @@ public final class Hooks {
      * @param within the worktree that the edits join
      */
     public <R> R redirected(Worktree within, Supplier<R> edits) {
-        HookThread thread = HookThread.enter();
-        RunningHook outer = thread.running();
+        ThreadHookState state = ThreadHookState.enter();
+        RunningHook outer = state.running();
         if (outer == null) {
             throw new IllegalStateException("no before hook is running in this thread");
         }
-        thread.setRunning(new RunningHook(this, within, outer.path(), outer.depth(), outer.untilNanos(), outer));
+        state.setRunning(new RunningHook(this, within, outer.path(), outer.depth(), outer.untilNanos(), outer));
         try {
             return edits.get();
         } finally {
-            thread.setRunning(outer);
-            thread.leave();
+            state.setRunning(outer);
+            state.leave();
         }
     }
 
@@ -277,26 +278,26 @@ public final class Hooks {
         if (hooks.isEmpty()) {
             return;
         }
-        HookThread thread = HookThread.enter();
+        ThreadHookState state = ThreadHookState.enter();
         try {
-            HookMatcher.between(hooks, from, to, seen, (hook, change) -> call(thread, worktree, hook, change));
+            HookMatcher.between(hooks, from, to, seen, (hook, change) -> call(state, worktree, hook, change));
         } finally {
-            thread.leave();
+            state.leave();
         }
     }
 
-    private void call(HookThread thread, Worktree worktree, ChangeHook hook, LazyChange change) {
-        RunningHook outer = thread.running();
+    private void call(ThreadHookState state, Worktree worktree, ChangeHook hook, LazyChange change) {
+        RunningHook outer = state.running();
         int depth = outer == null ? 1 : outer.depth() + 1;
-        if (depth > HookThread.DEPTH_MAX) {
+        if (depth > ThreadHookState.DEPTH_MAX) {
             throw new RejectedChangeException(
                     change.path(),
-                    "before hooks called each other by their edits " + HookThread.DEPTH_MAX
+                    "before hooks called each other by their edits " + ThreadHookState.DEPTH_MAX
                             + " times; let a hook edit only if something is left to change");
         }
         ConfigChange configChange = change.get();
-        long startNanos = Threads.nanoTime();
-        thread.setRunning(new RunningHook(this, worktree, change.path(), depth, startNanos + limit.toNanos(), outer));
+        long startNanos = SystemCalls.nanoTime();
+        state.setRunning(new RunningHook(this, worktree, change.path(), depth, startNanos + limit.toNanos(), outer));
         running.incrementAndGet();
         boolean inTime = true;
         Throwable fault = null;
@@ -308,9 +309,9 @@ public final class Hooks {
             fault = e;
         } finally {
             running.decrementAndGet();
-            thread.setRunning(outer);
+            state.setRunning(outer);
         }
-        long tookNanos = Threads.nanoTime() - startNanos;
+        long tookNanos = SystemCalls.nanoTime() - startNanos;
         if (!inTime || tookNanos > limit.toNanos()) {
             throw rejected(
                     change,
@@ -342,11 +343,11 @@ public final class Hooks {
      * functions do wait until it is over.
      */
     public <R> R callingFunctions(Supplier<R> commit) {
-        HookThread thread = HookThread.enter();
+        ThreadHookState state = ThreadHookState.enter();
         try {
             return commit.get();
         } finally {
-            thread.leave();
+            state.leave();
         }
     }
 
@@ -358,10 +359,10 @@ public final class Hooks {
      * @throws RejectedChangeException if the function takes longer than a hook may
      */
     public <R> R call(String path, Supplier<R> function) {
-        HookThread thread = HookThread.enter();
-        RunningHook outer = thread.running();
-        long startNanos = Threads.nanoTime();
-        thread.setRunning(new RunningHook(
+        ThreadHookState state = ThreadHookState.enter();
+        RunningHook outer = state.running();
+        long startNanos = SystemCalls.nanoTime();
+        state.setRunning(new RunningHook(
                 this, null, path, outer == null ? 1 : outer.depth() + 1, startNanos + limit.toNanos(), outer));
         running.incrementAndGet();
         AtomicReference<@Nullable R> result = new AtomicReference<>();
@@ -370,8 +371,8 @@ public final class Hooks {
             inTime = timeLimit.limited(limit, () -> result.set(function.get()));
         } finally {
             running.decrementAndGet();
-            thread.setRunning(outer);
-            thread.leave();
+            state.setRunning(outer);
+            state.leave();
         }
         R found = result.get();
         if (!inTime || found == null) {

@@ -24,8 +24,8 @@ record RegisteredReadHooks(HookTree<ReadHook> hooks) implements ReadHooks {
         if (hooks.here().isEmpty()) {
             return own;
         }
-        HookThread thread = HookThread.enter();
-        boolean outer = thread.setReading(true);
+        ThreadHookState state = ThreadHookState.enter();
+        boolean outer = state.setReading(true);
         try {
             Message result = own;
             for (ReadHook hook : hooks.here()) {
@@ -35,8 +35,8 @@ record RegisteredReadHooks(HookTree<ReadHook> hooks) implements ReadHooks {
             }
             return result;
         } finally {
-            thread.setReading(outer);
-            thread.leave();
+            state.setReading(outer);
+            state.leave();
         }
     }
 

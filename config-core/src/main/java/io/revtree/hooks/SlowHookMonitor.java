@@ -1,6 +1,6 @@
 package io.revtree.hooks;
 
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,7 @@ final class SlowHookMonitor {
     synchronized void begin(AfterHookRun run) {
         running.add(run);
         if (!hasThread) {
-            Threads.daemon(this::watch, "revtree-hooks").start();
+            SystemCalls.daemon(this::watch, "revtree-hooks").start();
             hasThread = true;
         }
     }
@@ -41,7 +41,7 @@ final class SlowHookMonitor {
     private void watch() {
         long rest = limitNanos;
         while (rest > 0) {
-            Threads.parkNanos(this, Math.min(rest, IDLE_NANOS));
+            SystemCalls.parkNanos(this, Math.min(rest, IDLE_NANOS));
             rest = reportSlow();
         }
     }

@@ -1,7 +1,7 @@
 package io.revtree.object;
 
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,7 @@ final class ObjectCache {
         if (value == null || handle.seen == young.number) {
             return value;
         }
-        if (Threads.isSimulated() && !isOld(handle)) {
+        if (SystemCalls.isSimulated() && !isOld(handle)) {
             return null; // otherwise the garbage collector would decide whether it is read again
         }
         enter(new Cached<>(value, handle));
@@ -95,7 +95,7 @@ final class ObjectCache {
 
     /** Drops an object that is unlikely to be used again. */
     void forget(CacheHandle<?> handle) {
-        if (Threads.isSimulated()) {
+        if (SystemCalls.isSimulated()) {
             return; // otherwise the garbage collector would decide whether it is read again
         }
         if (!young.removeUnindexed(handle)) {
@@ -133,7 +133,7 @@ final class ObjectCache {
         CacheHandle<?> handle = held.handle();
         handle.bytes = heapBytes(held, handle.place.decoder);
         boolean fits = handle.bytes <= generationBytesMax;
-        handle.seen = fits || !Threads.isSimulated() ? generation.number : 0;
+        handle.seen = fits || !SystemCalls.isSimulated() ? generation.number : 0;
         return fits;
     }
 

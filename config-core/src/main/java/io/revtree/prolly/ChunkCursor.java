@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkCursor {
 
-    private final MapContext<?> context;
+    private final ChunkLoader<?> loader;
     private @Nullable Chunk[] chunks = new Chunk[6];
     private int[] index = new int[6];
 
@@ -18,8 +18,8 @@ final class ChunkCursor {
     private int depth;
 
     /** Creates a cursor at the first entry of the root chunk. */
-    ChunkCursor(MapContext<?> context, Chunk root) {
-        this.context = context;
+    ChunkCursor(ChunkLoader<?> loader, Chunk root) {
+        this.loader = loader;
         this.chunks[0] = root;
     }
 
@@ -61,7 +61,7 @@ final class ChunkCursor {
 
     /** Moves to the first entry of the chunk that the entry links to. */
     void enter() {
-        Chunk child = context.child(chunk(), index());
+        Chunk child = loader.child(chunk(), index());
         depth++;
         if (depth == index.length) {
             chunks = Arrays.copyOf(chunks, 2 * depth);

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FormCheck {
 
-    private final MapContext<?> context;
+    private final ChunkLoader<?> loader;
     private final Consumer<String> faults;
 
-    private FormCheck(MapContext<?> context, Consumer<String> faults) {
-        this.context = context;
+    private FormCheck(ChunkLoader<?> loader, Consumer<String> faults) {
+        this.loader = loader;
         this.faults = faults;
     }
 
     /** Reports each fault of the map. Chunks below a damaged one are skipped. Linked values are not read. */
     public static void check(ProllyMap<?> map, Consumer<String> faults) {
-        FormCheck check = new FormCheck(map.context(), faults);
+        FormCheck check = new FormCheck(map.loader(), faults);
         try {
             Chunk root = map.root();
             if (root != null) {
@@ -39,7 +39,7 @@ public final class FormCheck {
      * @param isLast whether it is the last one of its level
      */
     private void chunk(Chunk chunk, @Nullable Chunk previous, boolean isLast) {
-        new ChunkForm(chunk, context.rules()).checkEnd(isLast, what -> fault(chunk, what));
+        new ChunkForm(chunk, loader.rules()).checkEnd(isLast, what -> fault(chunk, what));
         if (previous != null && previous.compareKeys(previous.count() - 1, chunk, 0) >= 0) {
             fault(chunk, "its first key is not larger than the last one of the chunk before it");
         }
@@ -52,7 +52,7 @@ public final class FormCheck {
         Chunk before = previous == null ? null : lastBelow(previous);
         for (int i = 0; i < chunk.count(); i++) {
             try {
-                Chunk child = context.child(chunk, i);
+                Chunk child = loader.child(chunk, i);
                 chunk(child, before, isLast && i == chunk.count() - 1);
                 before = child;
             } catch (CorruptObjectException e) {
@@ -64,7 +64,7 @@ public final class FormCheck {
 
     private @Nullable Chunk lastBelow(Chunk chunk) {
         try {
-            return context.child(chunk, chunk.count() - 1);
+            return loader.child(chunk, chunk.count() - 1);
         } catch (CorruptObjectException e) {
             return null;
         }
@@ -73,7 +73,7 @@ public final class FormCheck {
     private void value(Chunk chunk, int i) {
         if (!chunk.isLinked(i)) {
             try {
-                context.value(chunk, i);
+                loader.value(chunk, i);
             } catch (CorruptObjectException e) {
                 fault(chunk, "the value of entry " + i + " is damaged: " + e.getMessage());
             }

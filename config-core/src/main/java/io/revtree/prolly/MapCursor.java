@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cursor over the entries of a map in ascending order of their keys. It keeps only the chunks of its path in memory,
- * and reads ahead in batches that grow up to {@value MapContext#AHEAD_MAX}: so the first entries of a large map are
+ * and reads ahead in batches that grow up to {@value ChunkLoader#AHEAD_MAX}: so the first entries of a large map are
  * cheap, and reading all of it takes few calls. Not thread-safe.
  */
 public final class MapCursor<V extends LeafValue<V>> {
 
-    private final MapContext<V> context;
+    private final ChunkLoader<V> loader;
     private final @Nullable ChunkCursor place;
     private boolean started;
     private int ahead = 1;
@@ -25,9 +25,9 @@ public final class MapCursor<V extends LeafValue<V>> {
      * Creates a cursor before the first entry whose key is larger than {@code from}, or also equal if
      * {@code inclusive}.
      */
-    MapCursor(MapContext<V> context, @Nullable Chunk root, @Nullable Key from, boolean inclusive) {
-        this.context = context;
-        this.place = root == null ? null : new ChunkCursor(context, root);
+    MapCursor(ChunkLoader<V> loader, @Nullable Chunk root, @Nullable Key from, boolean inclusive) {
+        this.loader = loader;
+        this.place = root == null ? null : new ChunkCursor(loader, root);
         if (place != null && from != null) {
             started = true;
             if (place.seek(from, 0)) {
@@ -54,7 +54,7 @@ public final class MapCursor<V extends LeafValue<V>> {
             return false;
         }
         while (place.level() > 0) {
-            if (!context.isNear(place.chunk(), place.index())) {
+            if (!loader.isNear(place.chunk(), place.index())) {
                 fetchAhead(place);
             }
             place.enter();
@@ -75,10 +75,10 @@ public final class MapCursor<V extends LeafValue<V>> {
     }
 
     private V value(Chunk leaf, int i) {
-        if (leaf.isLinked(i) && !context.isNear(leaf, i)) {
-            fetched[0] = context.fetchValues(leaf, i);
+        if (leaf.isLinked(i) && !loader.isNear(leaf, i)) {
+            fetched[0] = loader.fetchValues(leaf, i);
         }
-        return context.value(leaf, i);
+        return loader.value(leaf, i);
     }
 
     /** Returns the entry, which stays as it is when the cursor moves on. */
@@ -113,33 +113,33 @@ public final class MapCursor<V extends LeafValue<V>> {
     /** Reads the chunk below the entry, and some of those that follow it on its level. */
     private void fetchAhead(ChunkCursor from) {
         if (ahead > 1) {
-            List<MapContext.Absent> absent = new ArrayList<>();
+            List<ChunkLoader.Absent> absent = new ArrayList<>();
             addAbsent(from.chunk(), from.index(), ahead, absent);
             if (from.depth() > 0 && absent.size() < ahead) {
                 addBelowSiblings(from.chunkAt(from.depth() - 1), from.indexAt(from.depth() - 1) + 1, absent);
             }
-            fetched[from.level()] = context.fetch(absent);
+            fetched[from.level()] = loader.fetch(absent);
         }
-        ahead = Math.min(4 * ahead, MapContext.AHEAD_MAX);
+        ahead = Math.min(4 * ahead, ChunkLoader.AHEAD_MAX);
     }
 
-    private void addBelowSiblings(Chunk above, int first, List<MapContext.Absent> absent) {
-        int enough = (ahead - absent.size()) / context.rules().inner().min() + 1;
-        List<MapContext.Absent> siblings = new ArrayList<>();
+    private void addBelowSiblings(Chunk above, int first, List<ChunkLoader.Absent> absent) {
+        int enough = (ahead - absent.size()) / loader.rules().inner().min() + 1;
+        List<ChunkLoader.Absent> siblings = new ArrayList<>();
         addAbsent(above, first, enough, siblings);
         if (!siblings.isEmpty()) {
-            fetched[above.level()] = context.fetch(siblings);
+            fetched[above.level()] = loader.fetch(siblings);
         }
         int last = Math.min(above.count(), first + enough);
         for (int i = first; i < last && absent.size() < ahead; i++) {
-            addAbsent(context.child(above, i), 0, ahead, absent);
+            addAbsent(loader.child(above, i), 0, ahead, absent);
         }
     }
 
-    private void addAbsent(Chunk chunk, int from, int most, List<MapContext.Absent> absent) {
+    private void addAbsent(Chunk chunk, int from, int most, List<ChunkLoader.Absent> absent) {
         for (int i = from; i < chunk.count() && absent.size() < most; i++) {
-            if (!context.isNear(chunk, i)) {
-                absent.add(new MapContext.Absent(chunk, i));
+            if (!loader.isNear(chunk, i)) {
+                absent.add(new ChunkLoader.Absent(chunk, i));
             }
         }
     }

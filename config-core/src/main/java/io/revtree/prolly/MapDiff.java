@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapDiff<V extends LeafValue<V>> implements Iterator<Difference<V>> {
 
-    private final MapContext<V> context;
+    private final ChunkLoader<V> loader;
     private final @Nullable ChunkCursor left;
     private final @Nullable ChunkCursor right;
     private @Nullable Difference<V> next;
@@ -26,10 +26,10 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
     /** Result of the last read-ahead below each level, referenced to keep it in memory. */
     private final @Nullable Object[] fetched = new Object[Chunk.LEVEL_MAX + 1];
 
-    MapDiff(MapContext<V> context, @Nullable Chunk left, @Nullable Chunk right) {
-        this.context = context;
-        this.left = left == null ? null : new ChunkCursor(context, left);
-        this.right = right == null ? null : new ChunkCursor(context, right);
+    MapDiff(ChunkLoader<V> loader, @Nullable Chunk left, @Nullable Chunk right) {
+        this.loader = loader;
+        this.left = left == null ? null : new ChunkCursor(loader, left);
+        this.right = right == null ? null : new ChunkCursor(loader, right);
         fetchWhatDiffers();
         next = advance();
     }
@@ -127,15 +127,15 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
                 ? null
                 : new Difference<>(
                         mine.chunk().key(mine.index()),
-                        context.value(mine.chunk(), mine.index()),
-                        context.value(theirs.chunk(), theirs.index()));
+                        loader.value(mine.chunk(), mine.index()),
+                        loader.value(theirs.chunk(), theirs.index()));
         mine.skip();
         theirs.skip();
         return found;
     }
 
     private Difference<V> only(ChunkCursor place, boolean isLeft) {
-        V value = context.value(place.chunk(), place.index());
+        V value = loader.value(place.chunk(), place.index());
         Difference<V> found =
                 new Difference<>(place.chunk().key(place.index()), isLeft ? value : null, isLeft ? null : value);
         place.skip();
@@ -149,7 +149,7 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
         }
         Chunk mine = left.chunk();
         Chunk theirs = right.chunk();
-        List<MapContext.Absent> absent = new ArrayList<>(0);
+        List<ChunkLoader.Absent> absent = new ArrayList<>(0);
         if (mine.sharesKeys(theirs)) {
             for (int i = mine.nextOtherLink(0, theirs); i < mine.count(); i = mine.nextOtherLink(i + 1, theirs)) {
                 addIfAbsent(mine, i, absent);
@@ -159,11 +159,11 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
             addAbsent(mine, theirs, absent);
         }
         if (absent.size() > 1) {
-            fetched[mine.level()] = context.fetch(absent);
+            fetched[mine.level()] = loader.fetch(absent);
         }
     }
 
-    private void addAbsent(Chunk mine, Chunk theirs, List<MapContext.Absent> absent) {
+    private void addAbsent(Chunk mine, Chunk theirs, List<ChunkLoader.Absent> absent) {
         int i = 0;
         int j = 0;
         while (i < mine.count() || j < theirs.count()) {
@@ -181,9 +181,9 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
         }
     }
 
-    private void addIfAbsent(Chunk chunk, int i, List<MapContext.Absent> absent) {
-        if (!context.isNear(chunk, i)) {
-            absent.add(new MapContext.Absent(chunk, i));
+    private void addIfAbsent(Chunk chunk, int i, List<ChunkLoader.Absent> absent) {
+        if (!loader.isNear(chunk, i)) {
+            absent.add(new ChunkLoader.Absent(chunk, i));
         }
     }
 }

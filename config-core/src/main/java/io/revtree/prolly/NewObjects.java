@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewObjects<V extends LeafValue<V>> {
 
-    private final MapContext<V> context;
+    private final ChunkLoader<V> loader;
     private final @Nullable Chunk base;
     private final ObjectBatch batch;
 
     /** A cursor in the other map for each level, which moves forward with the walk. */
     private final @Nullable ChunkCursor[] cursors;
 
-    NewObjects(MapContext<V> context, @Nullable Chunk base, ObjectBatch batch) {
-        this.context = context;
+    NewObjects(ChunkLoader<V> loader, @Nullable Chunk base, ObjectBatch batch) {
+        this.loader = loader;
         this.base = base;
         this.batch = batch;
         this.cursors = new ChunkCursor[base == null ? 0 : base.level() + 1];
@@ -55,9 +55,9 @@ final class NewObjects<V extends LeafValue<V>> {
             batch.add(chunk.id(), chunk.stored());
         }
         batch.onStored(() -> {
-            context.releaseToCache(chunk, aligned, isObject);
+            loader.releaseToCache(chunk, aligned, isObject);
             if (twin != null) {
-                context.forget(twin);
+                loader.forget(twin);
             }
         });
     }
@@ -70,7 +70,7 @@ final class NewObjects<V extends LeafValue<V>> {
                     visit(chunk, i, twin, i);
                 }
             } else if (i < other) {
-                context.releaseKnown(chunk, i, twin, i);
+                loader.releaseKnown(chunk, i, twin, i);
             } else {
                 visit(chunk, i, twin, i);
                 other = chunk.nextOtherLink(i + 1, twin);
@@ -110,7 +110,7 @@ final class NewObjects<V extends LeafValue<V>> {
     private ChunkCursor cursor(int level) {
         ChunkCursor cursor = cursors[level];
         if (cursor == null && base != null) {
-            cursor = new ChunkCursor(context, base);
+            cursor = new ChunkCursor(loader, base);
             cursors[level] = cursor;
         }
         if (cursor == null) {
@@ -130,13 +130,13 @@ final class NewObjects<V extends LeafValue<V>> {
     /** Adds the new objects below an entry. The other map has another target at this place, or none. */
     private void visit(Chunk chunk, int i, @Nullable Chunk other, int j) {
         if (other != null && chunk.leadsToSame(i, other, j)) {
-            context.releaseKnown(chunk, i, other, j);
+            loader.releaseKnown(chunk, i, other, j);
             return;
         }
         if (chunk.level() == 0) {
-            context.value(chunk, i).collectNew(other == null ? null : context.value(other, j), batch);
+            loader.value(chunk, i).collectNew(other == null ? null : loader.value(other, j), batch);
         } else {
-            collect(context.child(chunk, i), other == null ? null : context.child(other, j), true);
+            collect(loader.child(chunk, i), other == null ? null : loader.child(other, j), true);
         }
     }
 }

@@ -28,7 +28,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
 
     private static final VarHandle ROOT = MethodHandles.arrayElementVarHandle(Object[].class);
 
-    private final MapContext<V> context;
+    private final ChunkLoader<V> loader;
 
     /**
      * One slot. It holds null for the empty map; the root chunk, if it is stored inside its node or is not in the store
@@ -36,13 +36,13 @@ public final class ProllyMap<V extends LeafValue<V>> {
      */
     private final @Nullable Object[] root;
 
-    private ProllyMap(MapContext<V> context, @Nullable Object root) {
-        this.context = context;
+    private ProllyMap(ChunkLoader<V> loader, @Nullable Object root) {
+        this.loader = loader;
         this.root = new Object[] {root};
     }
 
-    public static <V extends LeafValue<V>> ProllyMap<V> empty(MapContext<V> context) {
-        return new ProllyMap<>(context, null);
+    public static <V extends LeafValue<V>> ProllyMap<V> empty(ChunkLoader<V> loader) {
+        return new ProllyMap<>(loader, null);
     }
 
     /**
@@ -53,14 +53,14 @@ public final class ProllyMap<V extends LeafValue<V>> {
      * @throws CorruptObjectException if this is not a chunk that may be stored inside
      */
     public static <V extends LeafValue<V>> ProllyMap<V> inside(
-            MapContext<V> context, byte[] body, int from, int to, List<BlobId> links) {
-        Chunk root = ChunkParser.ofInside(body, from, to, links, context.rules());
-        return new ProllyMap<>(context, checkedRoot(root));
+            ChunkLoader<V> loader, byte[] body, int from, int to, List<BlobId> links) {
+        Chunk root = ChunkParser.ofInside(body, from, to, links, loader.rules());
+        return new ProllyMap<>(loader, checkedRoot(root));
     }
 
     /** Returns the map whose root chunk is an object. It is read when it is needed. */
-    public static <V extends LeafValue<V>> ProllyMap<V> linked(MapContext<V> context, BlobId id) {
-        return new ProllyMap<>(context, id);
+    public static <V extends LeafValue<V>> ProllyMap<V> linked(ChunkLoader<V> loader, BlobId id) {
+        return new ProllyMap<>(loader, id);
     }
 
     /**
@@ -93,8 +93,8 @@ public final class ProllyMap<V extends LeafValue<V>> {
         return root;
     }
 
-    public MapContext<V> context() {
-        return context;
+    public ChunkLoader<V> loader() {
+        return loader;
     }
 
     public boolean isEmpty() {
@@ -119,10 +119,10 @@ public final class ProllyMap<V extends LeafValue<V>> {
             if (i == chunk.count()) {
                 return null;
             }
-            chunk = context.child(chunk, i);
+            chunk = loader.child(chunk, i);
         }
         int found = chunk.find(key);
-        return found < 0 ? null : context.value(chunk, found);
+        return found < 0 ? null : loader.value(chunk, found);
     }
 
     /** Returns the number of smaller keys. */
@@ -138,24 +138,24 @@ public final class ProllyMap<V extends LeafValue<V>> {
             for (int before = 0; before < i; before++) {
                 smaller += chunk.sizeOf(before);
             }
-            chunk = i == chunk.count() ? null : context.child(chunk, i);
+            chunk = i == chunk.count() ? null : loader.child(chunk, i);
         }
         return smaller;
     }
 
     /** Returns a cursor over all entries, in ascending order. */
     public MapCursor<V> cursor() {
-        return new MapCursor<>(context, root(), null, true);
+        return new MapCursor<>(loader, root(), null, true);
     }
 
     /** Returns a cursor over the entries with this key and larger ones, in ascending order. */
     public MapCursor<V> cursorFrom(Key first) {
-        return new MapCursor<>(context, root(), first, true);
+        return new MapCursor<>(loader, root(), first, true);
     }
 
     /** Returns a cursor over the entries with larger keys, in ascending order. */
     public MapCursor<V> cursorAfter(Key passed) {
-        return new MapCursor<>(context, root(), passed, false);
+        return new MapCursor<>(loader, root(), passed, false);
     }
 
     /**
@@ -166,7 +166,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
      * @throws IllegalArgumentException if the edits are not in ascending order
      */
     public ProllyMap<V> apply(List<Edit<V>> edits) {
-        Rechunker rechunk = new Rechunker(context);
+        Rechunker rechunk = new Rechunker(loader);
         Chunk before = root();
         if (edits.size() == 1 && before != null && edits.get(0).value() != null) {
             Chunk after = rechunk.update(
@@ -189,7 +189,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
     }
 
     private ProllyMap<V> with(@Nullable Chunk before, @Nullable Chunk after) {
-        return after == before ? this : new ProllyMap<>(context, after);
+        return after == before ? this : new ProllyMap<>(loader, after);
     }
 
     /**
@@ -197,7 +197,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
      * subtrees.
      */
     public MapDiff<V> diff(ProllyMap<V> other) {
-        return isSameAs(other) ? new MapDiff<>(context, null, null) : new MapDiff<>(context, root(), other.root());
+        return isSameAs(other) ? new MapDiff<>(loader, null, null) : new MapDiff<>(loader, root(), other.root());
     }
 
     /** Returns whether both maps have the same keys and values. Reads nothing from the store. */
@@ -243,7 +243,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
             }
             return;
         }
-        new NewObjects<>(context, base == null ? null : base.root(), batch).collect(mine);
+        new NewObjects<>(loader, base == null ? null : base.root(), batch).collect(mine);
         if (!mine.fitsInside()) {
             batch.onStored(() -> {
                 CacheHandle<Chunk> handle = mine.handle();
@@ -259,7 +259,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
      * read.
      */
     public @Nullable ChunkForm insideForm() {
-        return slot() instanceof Chunk chunk ? new ChunkForm(chunk, context.rules()) : null;
+        return slot() instanceof Chunk chunk ? new ChunkForm(chunk, loader.rules()) : null;
     }
 
     /** Returns the root chunk, or null if the map is empty. */
@@ -269,11 +269,11 @@ public final class ProllyMap<V extends LeafValue<V>> {
         if (slot == null || slot instanceof Chunk) {
             return (Chunk) slot;
         }
-        if (slot instanceof CacheHandle<?> handle && context.reader().recall(handle) instanceof Chunk chunk) {
+        if (slot instanceof CacheHandle<?> handle && loader.reader().recall(handle) instanceof Chunk chunk) {
             return chunk;
         }
         BlobId id = rootId();
-        Chunk chunk = checkedRoot(context.chunk(id));
+        Chunk chunk = checkedRoot(loader.chunk(id));
         if (chunk.fitsInside()) {
             throw new CorruptObjectException(
                     "Root chunk " + id + " is an object, but so small that it should stand inside its node");

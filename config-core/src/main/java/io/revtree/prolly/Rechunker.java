@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rechunker {
 
-    private final MapContext<?> context;
+    private final ChunkLoader<?> loader;
 
-    Rechunker(MapContext<?> context) {
-        this.context = context;
+    Rechunker(ChunkLoader<?> loader) {
+        this.loader = loader;
     }
 
     /** A new target for a key of some level, or null to remove the key. */
@@ -63,7 +63,7 @@ final class Rechunker {
         if (i == chunk.count()) {
             return null;
         }
-        Chunk child = context.child(chunk, i);
+        Chunk child = loader.child(chunk, i);
         Chunk changed = update(child, key, target);
         if (changed == null || changed == child) {
             return changed == null ? null : chunk;
@@ -111,7 +111,7 @@ final class Rechunker {
             throw new IllegalStateException("above level 0, targets are chunks");
         }
         while (root.level() > 0 && root.count() == 1) {
-            root = context.child(root, 0);
+            root = loader.child(root, 0);
         }
         return root;
     }
@@ -119,7 +119,7 @@ final class Rechunker {
     /** Cuts a new level into chunks, and returns the changes for the level above. */
     private List<Change> build(int level, List<Change> entries) {
         List<Chunk> created = new ArrayList<>();
-        ChunkSplitter splitter = new ChunkSplitter(context.rules(), level, created);
+        ChunkSplitter splitter = new ChunkSplitter(loader.rules(), level, created);
         for (Change entry : entries) {
             EntryValue target = entry.target();
             if (target != null) {
@@ -135,7 +135,7 @@ final class Rechunker {
     /** Applies the changes of one level, and returns those for the level above. */
     private List<Change> rewrite(Chunk root, int level, List<Change> changes) {
         List<Change> above = new ArrayList<>();
-        ChunkCursor cursor = new ChunkCursor(context, root);
+        ChunkCursor cursor = new ChunkCursor(loader, root);
         int next = 0;
         while (next < changes.size()) {
             // 3. The run begins at the chunk that holds the next changed key.
@@ -169,7 +169,7 @@ final class Rechunker {
     private int run(ChunkCursor cursor, List<Change> changes, int first, List<Change> above) {
         List<Key> removed = new ArrayList<>();
         List<Chunk> created = new ArrayList<>();
-        ChunkSplitter splitter = new ChunkSplitter(context.rules(), cursor.level(), created);
+        ChunkSplitter splitter = new ChunkSplitter(loader.rules(), cursor.level(), created);
         int next = first;
         do {
             int end = endOfChanges(changes, next, cursor);

@@ -4,7 +4,7 @@ import io.revtree.object.ObjectDecoder;
 
 /**
  * Decoder of values, both those stored inside chunks and linked objects. There must be one for each type of node,
- * because all maps with the same context share the decoded values.
+ * because all maps with the same loader share the decoded values.
  */
 public interface ValueDecoder<V> extends ObjectDecoder<V> {
 

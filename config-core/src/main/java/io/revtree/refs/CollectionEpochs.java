@@ -54,7 +54,7 @@ public final class CollectionEpochs {
 
     /** Returns the highest epoch of all heads and {@code shallow}. */
     private static long highest(KvStore store) {
-        long highest = CutsRef.epoch(store.readRef(CutsRef.REF));
+        long highest = HistoryCutsRef.epoch(store.readRef(HistoryCutsRef.REF));
         for (Map.Entry<String, byte[]> head : store.listRefs(HeadRef.PREFIX).entrySet()) {
             highest = Math.max(
                     highest, HeadRef.parse(head.getKey(), head.getValue()).epoch());
@@ -74,7 +74,8 @@ public final class CollectionEpochs {
             });
         }
         byte[] unused = replace(
-                CutsRef.REF, current -> CutsRef.epoch(current) >= epoch ? current : CutsRef.inEpoch(current, epoch));
+                HistoryCutsRef.REF,
+                current -> HistoryCutsRef.epoch(current) >= epoch ? current : HistoryCutsRef.inEpoch(current, epoch));
     }
 
     /** Replaces the value of a ref and returns the new one; writes nothing if both are the same. */

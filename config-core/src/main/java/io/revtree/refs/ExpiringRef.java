@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.revtree.CorruptObjectException;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +38,7 @@ public record ExpiringRef(List<BlobId> commits, boolean pending, boolean pruned,
     /** Returns a unique name for a ref that expires at a moment in microseconds since 1970. */
     public static String name(long until) {
         return PREFIX + String.format(Locale.ROOT, "%0" + DIGITS + "d", Math.max(0, until)) + "/"
-                + HexFormat.of().toHexDigits(Threads.random());
+                + HexFormat.of().toHexDigits(SystemCalls.random());
     }
 
     /**

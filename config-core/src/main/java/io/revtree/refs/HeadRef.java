@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.CorruptObjectException;
 import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 
 /**
  * Value of the ref of a branch.
@@ -23,7 +23,7 @@ public record HeadRef(BlobId commit, long sequence, long epoch, long birth, long
 
     /** Returns the value for a new branch. */
     public static HeadRef born(CommitObject commit) {
-        return new HeadRef(commit.id(), commit.sequence(), 0, Threads.random(), 0);
+        return new HeadRef(commit.id(), commit.sequence(), 0, SystemCalls.random(), 0);
     }
 
     /** Returns the value after the branch has moved to another commit. */
@@ -41,7 +41,7 @@ public record HeadRef(BlobId commit, long sequence, long epoch, long birth, long
      * publish that was ever prepared for a branch with this name fits the new value.
      */
     public HeadRef takenOver() {
-        return new HeadRef(commit, sequence, 0, Threads.random(), pendingUntil);
+        return new HeadRef(commit, sequence, 0, SystemCalls.random(), pendingUntil);
     }
 
     /** Returns the value as pending until a moment, or as valid for 0. */

@@ -5,7 +5,7 @@ import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.store.KvStore;
 import io.revtree.thread.Retries;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ final class ListingMarker {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] current = store.readRef(CollectionEpochs.REF);
-            byte[] next = value(current, Threads.random() | 1);
+            byte[] next = value(current, SystemCalls.random() | 1);
             if (current == null
                     ? writer.create(CollectionEpochs.REF, next)
                     : writer.move(CollectionEpochs.REF, current, next)) {

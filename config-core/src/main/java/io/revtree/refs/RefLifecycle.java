@@ -51,7 +51,7 @@ public final class RefLifecycle {
 
     private final KvStore store;
     private final Commits commits;
-    private final CutsRef cutsRef;
+    private final HistoryCutsRef cutsRef;
     private final RefWriter writer;
     private final ListingMarker marker;
     private final LongSupplier clock;
@@ -61,7 +61,7 @@ public final class RefLifecycle {
      *
      * @param clock supplies the time in microseconds since 1970
      */
-    public RefLifecycle(KvStore store, Commits commits, CutsRef cutsRef, LongSupplier clock) {
+    public RefLifecycle(KvStore store, Commits commits, HistoryCutsRef cutsRef, LongSupplier clock) {
         this.store = store;
         this.commits = commits;
         this.cutsRef = cutsRef;
@@ -254,15 +254,16 @@ public final class RefLifecycle {
     private void admit(CommitObject commit, boolean bringBack) {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
-            CutsRef.Reach reach = cutsRef.reach(commits, commit, "");
+            HistoryCutsRef.Reach reach = cutsRef.reach(commits, commit, "");
             byte[] cuts = reach.cuts();
             boolean admitted = switch (reach.how()) {
-                case KEPT -> !CutsRef.isAnnounced(cuts) || cutsRef.interrupt(cuts);
+                case KEPT -> !HistoryCutsRef.isAnnounced(cuts) || cutsRef.interrupt(cuts);
                 case DROPPED -> {
                     if (!bringBack) {
                         throw dropped(commit);
                     }
-                    yield cutsRef.replace(cuts, cutsRef.of(cuts).bringingBack(commit)) == CutsRef.Outcome.REPLACED;
+                    yield cutsRef.replace(cuts, cutsRef.of(cuts).bringingBack(commit))
+                            == HistoryCutsRef.Outcome.REPLACED;
                 }
                 case NONE -> throw pruned(commit);
             };

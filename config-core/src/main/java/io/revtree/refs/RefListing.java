@@ -23,12 +23,12 @@ public final class RefListing {
 
     /** Lists the refs as they are now. */
     public static RefListing read(KvStore store) {
-        byte[] shallow = store.readRef(CutsRef.REF); // before the others, so that no later prune is seen in part
+        byte[] shallow = store.readRef(HistoryCutsRef.REF); // before the others, so that no later prune is seen in part
         Map<String, byte[]> refs = new TreeMap<>(store.listRefs(""));
         if (shallow == null) {
-            refs.remove(CutsRef.REF);
+            refs.remove(HistoryCutsRef.REF);
         } else {
-            refs.put(CutsRef.REF, shallow);
+            refs.put(HistoryCutsRef.REF, shallow);
         }
         return new RefListing(refs);
     }
@@ -55,7 +55,7 @@ public final class RefListing {
         if (!now.containsKey(CollectionEpochs.REF)) {
             return false; // there has never been a collection
         }
-        return !Objects.equals(cuts(refs.get(CutsRef.REF)), cuts(now.get(CutsRef.REF)))
+        return !Objects.equals(cuts(refs.get(HistoryCutsRef.REF)), cuts(now.get(HistoryCutsRef.REF)))
                 || !keeping(new RefListing(now))
                         .entrySet()
                         .containsAll(keeping(this).entrySet());
@@ -65,7 +65,7 @@ public final class RefListing {
     private static Map<String, Object> keeping(RefListing listing) {
         Map<String, Object> identities = listing.identities();
         identities.remove(CollectionEpochs.REF);
-        identities.remove(CutsRef.REF);
+        identities.remove(HistoryCutsRef.REF);
         return identities;
     }
 
@@ -90,7 +90,7 @@ public final class RefListing {
 
     private static @Nullable Object cuts(byte @Nullable [] value) {
         try {
-            return CutsRef.object(value);
+            return HistoryCutsRef.object(value);
         } catch (CorruptObjectException e) {
             return value == null ? null : ByteBuffer.wrap(value);
         }

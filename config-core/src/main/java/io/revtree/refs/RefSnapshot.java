@@ -3,7 +3,7 @@ package io.revtree.refs;
 import io.revtree.ContentionException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -214,7 +214,7 @@ public final class RefSnapshot {
      *
      * @param cuts the cuts from before the refs were listed
      */
-    Reachability reachability(Commits commits, Cuts cuts, CommitObject sought) {
+    Reachability reachability(Commits commits, HistoryCuts cuts, CommitObject sought) {
         Set<BlobId> kept = newest();
         kept.addAll(tagged());
         kept.addAll(expiringCommits(each -> !each.pending() && !each.pruned()));

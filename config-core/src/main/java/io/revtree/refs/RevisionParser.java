@@ -4,7 +4,7 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.history.PruneRetry;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
@@ -50,7 +50,7 @@ public final class RevisionParser {
         }
         CommitObject from = named(revision.substring(0, tilde));
         long back = steps(revision, revision.substring(tilde + 1));
-        Cuts unused = commits.reloadCuts(); // another process may have pruned
+        HistoryCuts unused = commits.reloadCuts(); // another process may have pruned
         if (back > from.sequence()) {
             throw new RevisionNotFoundException("'" + revision + "' is before the tree was created, " + from.sequence()
                     + " commits before '" + revision.substring(0, tilde) + "'");

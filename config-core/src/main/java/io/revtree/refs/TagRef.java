@@ -3,7 +3,7 @@ package io.revtree.refs;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.CorruptObjectException;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +21,12 @@ public record TagRef(@Nullable BlobId commit, @Nullable BlobId pending, long pen
 
     /** Returns the value for a tag that names a commit. */
     public static TagRef valid(BlobId commit) {
-        return new TagRef(commit, null, 0, Threads.random());
+        return new TagRef(commit, null, 0, SystemCalls.random());
     }
 
     /** Returns the value for a tag that keeps naming its commit, and will name another one. */
     static TagRef pending(@Nullable BlobId commit, BlobId pending, long until) {
-        return new TagRef(commit, pending, until, Threads.random());
+        return new TagRef(commit, pending, until, SystemCalls.random());
     }
 
     /**

@@ -7,7 +7,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.Registration;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class ObservedStore implements KvStore {
     }
 
     private <R extends @Nullable Object> R timed(StoreOperation operation, Supplier<R> call) {
-        long began = Threads.nanoTime();
+        long began = SystemCalls.nanoTime();
         Throwable fault = null;
         try {
             return call.get();
@@ -36,7 +36,7 @@ final class ObservedStore implements KvStore {
             fault = e;
             throw e;
         } finally {
-            observer.storeCalled(operation, Duration.ofNanos(Threads.nanoTime() - began), fault);
+            observer.storeCalled(operation, Duration.ofNanos(SystemCalls.nanoTime() - began), fault);
         }
     }
 

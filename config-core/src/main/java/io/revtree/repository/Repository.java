@@ -8,15 +8,15 @@ import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.history.PruneRetry;
 import io.revtree.object.Envelope;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
-import io.revtree.refs.CutsRef;
 import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefLifecycle;
 import io.revtree.refs.RefName;
 import io.revtree.refs.RevisionParser;
@@ -53,7 +53,7 @@ public final class Repository {
     private final Settings settings;
     private final TreeContext context;
     private final TreeContexts contexts;
-    private final CutsRef cutsRef;
+    private final HistoryCutsRef cutsRef;
     private final Commits commits;
     private final Schemas schemas;
     private final RefLifecycle refs;
@@ -86,7 +86,7 @@ public final class Repository {
                 settings.indexBytesMax(),
                 isOwnSchema ? schemas::beyondProgram : null);
         this.contexts = new TreeContexts(schemas, context);
-        this.cutsRef = new CutsRef(store, reader);
+        this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, this::now);
         this.compress = meta.compress();
@@ -319,7 +319,7 @@ public final class Repository {
      * @throws RevisionNotFoundException if the tree did not exist yet
      */
     public CommitObject find(CommitObject newest, Instant instant) {
-        Cuts unused = commits.reloadCuts(); // another process may have pruned
+        HistoryCuts unused = commits.reloadCuts(); // another process may have pruned
         CommitObject found = commits.latestAt(newest, CommitObject.micros(instant));
         if (found == null) {
             throw new RevisionNotFoundException("the tree did not exist yet at " + instant + "; its first commit is of "
@@ -363,7 +363,7 @@ public final class Repository {
     }
 
     /** Returns the ref with the cuts of history. */
-    public CutsRef cutsRef() {
+    public HistoryCutsRef cutsRef() {
         return cutsRef;
     }
 

@@ -6,9 +6,9 @@ import io.revtree.CorruptObjectException;
 import io.revtree.NoTreeException;
 import io.revtree.TreeExistsException;
 import io.revtree.history.CommitObject;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectReader;
-import io.revtree.refs.CutsRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefSnapshot;
 import io.revtree.refs.RefWriter;
 import io.revtree.refs.StoreMeta;
@@ -74,7 +74,7 @@ public final class TreeCopier {
     private final Map<BlobId, byte[]> batch = new LinkedHashMap<>();
     private long batchBytes;
 
-    private Cuts cuts = Cuts.NONE;
+    private HistoryCuts cuts = HistoryCuts.NONE;
     private final Deque<Frame> stack = new ArrayDeque<>();
     private long stackBytes;
     private boolean forgot;
@@ -138,10 +138,10 @@ public final class TreeCopier {
 
     private void copyAll(StoreMeta source) {
         RefSnapshot refs = RefSnapshot.settled(from);
-        byte[] shallow = refs.value(CutsRef.REF);
+        byte[] shallow = refs.value(HistoryCutsRef.REF);
         try {
-            BlobId object = CutsRef.object(shallow);
-            cuts = new CutsRef(from, new ObjectReader(from, 0)).of(shallow);
+            BlobId object = HistoryCutsRef.object(shallow);
+            cuts = new HistoryCutsRef(from, new ObjectReader(from, 0)).of(shallow);
             Set<BlobId> roots = new LinkedHashSet<>(refs.tagged());
             refs.heads().values().forEach(head -> roots.add(head.commit()));
             if (refs.heads().isEmpty()) {
@@ -163,8 +163,8 @@ public final class TreeCopier {
         // There has been no collection in the target yet, so its epochs start from 0.
         refs.heads().forEach((ref, head) -> place(ref, head.inEpoch(0).value()));
         refs.tags().forEach((ref, commit) -> place(ref, TagRef.valid(commit).value()));
-        if (CutsRef.object(shallow) != null) {
-            place(CutsRef.REF, CutsRef.inEpoch(shallow, 0));
+        if (HistoryCutsRef.object(shallow) != null) {
+            place(HistoryCutsRef.REF, HistoryCutsRef.inEpoch(shallow, 0));
         }
     }
 
@@ -191,7 +191,7 @@ public final class TreeCopier {
      */
     private List<BlobId> links(BlobId id, byte[] stored) {
         List<BlobId> links = ObjectReader.pointsAt(id, stored);
-        Cuts.Cut cut = cuts.at(id);
+        HistoryCuts.Cut cut = cuts.at(id);
         if (cut == null) {
             return links;
         }

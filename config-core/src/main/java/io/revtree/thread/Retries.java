@@ -40,7 +40,7 @@ public final class Retries {
     public static void pause(int made) {
         if (made > 0) {
             long longest = PAUSE_FIRST_NANOS << Math.min(made, DOUBLINGS_MAX);
-            rest(Math.floorMod(Threads.random(), longest));
+            rest(Math.floorMod(SystemCalls.random(), longest));
         }
     }
 
@@ -50,11 +50,11 @@ public final class Retries {
      * park at once.
      */
     public static void rest(long nanos) {
-        long until = Threads.nanoTime() + nanos;
+        long until = SystemCalls.nanoTime() + nanos;
         for (long left = nanos;
                 left > 0 && !Thread.currentThread().isInterrupted();
-                left = until - Threads.nanoTime()) {
-            Threads.parkNanos(Retries.class, left);
+                left = until - SystemCalls.nanoTime()) {
+            SystemCalls.parkNanos(Retries.class, left);
         }
     }
 

@@ -2,9 +2,9 @@ package io.revtree.tree;
 
 import io.revtree.collection.EditOwner;
 import io.revtree.collection.PersistentSortedMap;
+import io.revtree.prolly.ChunkLoader;
 import io.revtree.prolly.Difference;
 import io.revtree.prolly.Edit;
-import io.revtree.prolly.MapContext;
 import io.revtree.prolly.MapCursor;
 import io.revtree.prolly.MapEntry;
 import io.revtree.prolly.ProllyMap;
@@ -36,7 +36,7 @@ public final class Container {
         this.size = size;
     }
 
-    static Container empty(MapContext<Node> context) {
+    static Container empty(ChunkLoader<Node> context) {
         return new Container(ProllyMap.empty(context), NO_EDITS, 0);
     }
 

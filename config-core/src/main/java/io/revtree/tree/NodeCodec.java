@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
-import io.revtree.prolly.MapContext;
+import io.revtree.prolly.ChunkLoader;
 import io.revtree.prolly.ValueDecoder;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.OlderVersion;
@@ -23,7 +23,7 @@ final class NodeCodec implements ValueDecoder<Node> {
 
     private final TreeContext context;
     private final NodeType type;
-    private final MapContext<Node> maps;
+    private final ChunkLoader<Node> maps;
 
     /**
      * Shape of the own fields by the program's schema and the tree's together; grows when commits link newer schemas.
@@ -37,7 +37,7 @@ final class NodeCodec implements ValueDecoder<Node> {
         this.context = context;
         this.type = type;
         this.shape = type.shape();
-        this.maps = new MapContext<>(context.reader(), context.rules(), this);
+        this.maps = new ChunkLoader<>(context.reader(), context.rules(), this);
     }
 
     TreeContext context() {
@@ -75,7 +75,7 @@ final class NodeCodec implements ValueDecoder<Node> {
     }
 
     /** Returns the shared context of the containers with such nodes. */
-    MapContext<Node> maps() {
+    ChunkLoader<Node> maps() {
         return maps;
     }
 

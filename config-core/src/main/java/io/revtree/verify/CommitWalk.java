@@ -3,7 +3,7 @@ package io.revtree.verify;
 import io.revtree.CorruptObjectException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.StoredObject;
 import io.revtree.prolly.ChunkRules;
@@ -35,7 +35,7 @@ final class CommitWalk {
     private final CheckingReader objects;
     private final CheckedObjects checked;
     private final FaultList faults;
-    private final Cuts cuts;
+    private final HistoryCuts cuts;
     private final SchemaCheck schemas;
     private final TreeWalk trees;
     private final PriorityQueue<CommitObject> next = new PriorityQueue<>(Commits.NEWEST_FIRST);
@@ -59,7 +59,11 @@ final class CommitWalk {
      * @param rules null if they are not known; then only hashes and links are checked below the commits
      */
     CommitWalk(
-            CheckingReader objects, CheckedObjects checked, FaultList faults, Cuts cuts, @Nullable ChunkRules rules) {
+            CheckingReader objects,
+            CheckedObjects checked,
+            FaultList faults,
+            HistoryCuts cuts,
+            @Nullable ChunkRules rules) {
         this.objects = objects;
         this.checked = checked;
         this.faults = faults;
@@ -182,7 +186,7 @@ final class CommitWalk {
                 skipPointers.pollFirstEntry();
             }
         }
-        Cuts.Cut cut = cuts.at(commit.id());
+        HistoryCuts.Cut cut = cuts.at(commit.id());
         if (cut != null) {
             for (BlobId parent : cut.parents()) {
                 if (add(parent, "it takes the place of a pruned parent of commit " + commit.id()) == null) {

@@ -3,11 +3,11 @@ package io.revtree.verify;
 import io.revtree.CorruptObjectException;
 import io.revtree.Verification;
 import io.revtree.history.CommitObject;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectReader;
-import io.revtree.refs.CutsRef;
 import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefWriter;
 import io.revtree.refs.TagRef;
 import io.revtree.store.BlobId;
@@ -117,11 +117,12 @@ final class Repairer {
     boolean needsCuts() {
         try {
             ObjectReader reader = new ObjectReader(good, 0);
-            BlobId object = CutsRef.object(good.readRef(CutsRef.REF));
+            BlobId object = HistoryCutsRef.object(good.readRef(HistoryCutsRef.REF));
             if (object == null) {
                 return false;
             }
-            for (Cuts.Cut cut : reader.load(object, Cuts.DECODER).value().all()) {
+            for (HistoryCuts.Cut cut :
+                    reader.load(object, HistoryCuts.DECODER).value().all()) {
                 byte[] stored = readWhole(damaged, cut.commit());
                 if (stored != null && isAnyMissing(parents(cut.commit(), stored))) {
                     return true;
@@ -174,7 +175,7 @@ final class Repairer {
             if (name.startsWith(ExpiringRef.PREFIX)) {
                 return ExpiringRef.parse(name, value).pending() ? null : value;
             }
-            return name.equals(CutsRef.REF) ? CutsRef.takenOver(value) : value;
+            return name.equals(HistoryCutsRef.REF) ? HistoryCutsRef.takenOver(value) : value;
         } catch (CorruptObjectException e) {
             return null;
         }

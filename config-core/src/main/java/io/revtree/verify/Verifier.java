@@ -6,13 +6,13 @@ import io.revtree.NoTreeException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.Verification;
 import io.revtree.VerifyProgress;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectKind;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.refs.CollectionEpochs;
-import io.revtree.refs.CutsRef;
 import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefListing;
 import io.revtree.refs.RefName;
 import io.revtree.refs.StoreMeta;
@@ -38,7 +38,7 @@ public final class Verifier {
 
     /** Refs that do not name commits. */
     private static final Set<String> OTHER_REFS =
-            Set.of(StoreMeta.REF, CollectionEpochs.REF, CutsRef.REF, TreeCopier.REF);
+            Set.of(StoreMeta.REF, CollectionEpochs.REF, HistoryCutsRef.REF, TreeCopier.REF);
 
     private static final int TRIES_MAX = 5;
 
@@ -125,7 +125,7 @@ public final class Verifier {
         byte[] epoch = store.readRef(CollectionEpochs.REF);
         StoreMeta meta = meta(refs);
         ChunkRules rules = meta == null ? null : meta.rules();
-        Cuts cuts = cuts(cutsValue(refs.get(CutsRef.REF)));
+        HistoryCuts cuts = cuts(cutsValue(refs.get(HistoryCutsRef.REF)));
         CommitWalk commits = new CommitWalk(objects, checked, faults, cuts, rules);
         boolean hasHead = false;
         for (Map.Entry<String, byte[]> ref : refs.entrySet()) {
@@ -181,26 +181,28 @@ public final class Verifier {
      * repaired.
      */
     private byte @Nullable [] cutsValue(byte @Nullable [] value) {
-        return value == null && repairer != null && repairer.needsCuts() ? repairRef(CutsRef.REF, null) : value;
+        return value == null && repairer != null && repairer.needsCuts() ? repairRef(HistoryCutsRef.REF, null) : value;
     }
 
     /**
      * Returns the cuts, by the value of their ref. If they cannot be read, there are none, so that everything that
      * they hide is reported too.
      */
-    private Cuts cuts(byte @Nullable [] value) {
+    private HistoryCuts cuts(byte @Nullable [] value) {
         try {
-            noteEpoch(CutsRef.REF, CutsRef.epoch(value));
-            BlobId object = CutsRef.object(value);
-            return object == null ? Cuts.NONE : Cuts.DECODER.decode(objects.load(object, ObjectKind.CUTS));
+            noteEpoch(HistoryCutsRef.REF, HistoryCutsRef.epoch(value));
+            BlobId object = HistoryCutsRef.object(value);
+            return object == null
+                    ? HistoryCuts.NONE
+                    : HistoryCuts.DECODER.decode(objects.load(object, ObjectKind.CUTS));
         } catch (CorruptObjectException e) {
-            byte[] repaired = value == null ? null : repairRef(CutsRef.REF, value);
+            byte[] repaired = value == null ? null : repairRef(HistoryCutsRef.REF, value);
             if (repaired != null) {
                 return cuts(repaired);
             }
             var unused =
                     faults.add(null, null, e.getMessage() + "; so what was pruned cannot be told from what is missing");
-            return Cuts.NONE;
+            return HistoryCuts.NONE;
         }
     }
 

@@ -4,7 +4,7 @@ import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ final class BranchFeed {
         positions.close(registration);
         watchers.unregister(this, registration);
         poller.wake();
-        awaitEnd(List.of(registration), Threads.nanoTime() + watchers.closeNanos());
+        awaitEnd(List.of(registration), SystemCalls.nanoTime() + watchers.closeNanos());
     }
 
     /** Closes all registrations and ends the poller. Returns the closed registrations. */

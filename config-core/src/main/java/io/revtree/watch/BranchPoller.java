@@ -5,7 +5,7 @@ import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
 import io.revtree.commit.BranchListener;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,7 +75,7 @@ final class BranchPoller implements BranchListener {
         this.branch = branch;
         this.reports = reports;
         this.pollNanos = poll.toNanos();
-        this.thread = Threads.daemon(this::run, "revtree-watch-" + branch.name());
+        this.thread = SystemCalls.daemon(this::run, "revtree-watch-" + branch.name());
     }
 
     void start() {
@@ -84,13 +84,13 @@ final class BranchPoller implements BranchListener {
 
     void stop() {
         stopping = true;
-        Threads.unpark(thread);
+        SystemCalls.unpark(thread);
     }
 
     /** Waits until the thread has ended, unless it is the current one. */
     void awaitEnd(long nanos) {
         if (Thread.currentThread() != thread) {
-            Threads.await(thread, nanos);
+            SystemCalls.await(thread, nanos);
         }
     }
 
@@ -113,7 +113,7 @@ final class BranchPoller implements BranchListener {
     void wake() {
         signalled = true;
         if (asleep) {
-            Threads.unpark(thread);
+            SystemCalls.unpark(thread);
         }
     }
 
@@ -123,7 +123,7 @@ final class BranchPoller implements BranchListener {
     }
 
     private void run() {
-        long now = Threads.nanoTime();
+        long now = SystemCalls.nanoTime();
         nextPollNanos = now;
         lastReadNanos = now - HINT_PAUSE_NANOS;
         lastMoveNanos = now;
@@ -146,7 +146,7 @@ final class BranchPoller implements BranchListener {
     private void poll() {
         try {
             feed.updateListeners();
-            long now = Threads.nanoTime();
+            long now = SystemCalls.nanoTime();
             boolean due = now - nextPollNanos >= 0;
             boolean wasRead = (due || (hinted && now - lastReadNanos >= HINT_PAUSE_NANOS)) && readHead(due);
             if (wasRead || failures == 0) {
@@ -169,7 +169,7 @@ final class BranchPoller implements BranchListener {
      */
     private boolean readHead(boolean due) {
         hinted = false;
-        lastReadNanos = Threads.nanoTime();
+        lastReadNanos = SystemCalls.nanoTime();
         if (hintRegistration == null) {
             registerForHints();
         }
@@ -179,7 +179,7 @@ final class BranchPoller implements BranchListener {
             hinted = true;
             return false;
         }
-        nextPollNanos = Threads.nanoTime() + pollNanos;
+        nextPollNanos = SystemCalls.nanoTime() + pollNanos;
         return true;
     }
 
@@ -198,7 +198,7 @@ final class BranchPoller implements BranchListener {
         Map<BlobId, BranchHead> headsById = new HashMap<>();
         taken.forEach(head -> headsById.put(head.commit().id(), head));
         if (feed.advance(branch.head(), headsById)) { // the head is at least as new as those handed over
-            lastMoveNanos = Threads.nanoTime();
+            lastMoveNanos = SystemCalls.nanoTime();
         }
     }
 
@@ -209,7 +209,7 @@ final class BranchPoller implements BranchListener {
             failedAt = at;
         }
         long wait = pollNanos << Math.min(failures, DOUBLINGS_MAX);
-        nextPollNanos = Threads.nanoTime() + Math.min(wait, Math.max(pollNanos, BACK_OFF_NANOS_MAX));
+        nextPollNanos = SystemCalls.nanoTime() + Math.min(wait, Math.max(pollNanos, BACK_OFF_NANOS_MAX));
         failures++;
         newestFault = fault;
         report();
@@ -228,18 +228,18 @@ final class BranchPoller implements BranchListener {
     }
 
     private void sleep() {
-        long now = Threads.nanoTime();
+        long now = SystemCalls.nanoTime();
         long wait = nextPollNanos - now;
         if (failures > 0) {
-            Threads.parkNanos(this, Math.min(wait, HINT_PAUSE_NANOS));
+            SystemCalls.parkNanos(this, Math.min(wait, HINT_PAUSE_NANOS));
         } else if (hinted || now - lastMoveNanos < AWAKE_NANOS) {
             if (!signalled) {
-                Threads.parkNanos(this, Math.min(wait, NAP_NANOS));
+                SystemCalls.parkNanos(this, Math.min(wait, NAP_NANOS));
             }
         } else {
             asleep = true;
             if (!signalled && !stopping) {
-                Threads.parkNanos(this, wait);
+                SystemCalls.parkNanos(this, wait);
             }
             asleep = false;
         }

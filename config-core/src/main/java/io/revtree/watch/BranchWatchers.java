@@ -6,7 +6,7 @@ import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import io.revtree.tree.PathPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -206,12 +206,12 @@ public final class BranchWatchers {
             branches.values().forEach(each -> feeds.add(each.feed));
             branches.clear();
         }
-        long until = Threads.nanoTime() + closeNanos();
+        long until = SystemCalls.nanoTime() + closeNanos();
         Map<BranchFeed, List<ListenerRegistration>> ending = new LinkedHashMap<>();
         feeds.forEach(feed -> ending.put(feed, feed.stop()));
         ending.forEach((feed, all) -> feed.awaitEnd(all, until));
         if (!ListenerRegistration.isRunningHere(this)) {
-            feeds.forEach(feed -> feed.poller().awaitEnd(until - Threads.nanoTime()));
+            feeds.forEach(feed -> feed.poller().awaitEnd(until - SystemCalls.nanoTime()));
         }
         synchronized (this) {
             if (pool != null) {

@@ -6,7 +6,7 @@ import io.revtree.commit.BranchHead;
 import io.revtree.history.CommitObject;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,15 +94,15 @@ final class CommitMatcher {
                 gathered.addAll(positions.startGeneration(FeedEvent.State.of(head)));
                 return true;
             }
-            long until = Threads.nanoTime() + GATHER_NANOS;
+            long until = SystemCalls.nanoTime() + GATHER_NANOS;
             for (CommitObject commit : commits) {
                 if (!range.isInMemory(commit)) {
                     runGathered(); // reading takes time, and gathered listeners need not wait for it
                 }
                 take(range.state(commit), true);
-                if (Threads.nanoTime() - until >= 0) {
+                if (SystemCalls.nanoTime() - until >= 0) {
                     runGathered();
-                    until = Threads.nanoTime() + GATHER_NANOS;
+                    until = SystemCalls.nanoTime() + GATHER_NANOS;
                 }
             }
         } catch (PrunedRevisionException e) { // the commits in between were pruned before they could be delivered

@@ -2,7 +2,7 @@ package io.revtree.watch;
 
 import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +36,7 @@ final class ListenerPositions {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
-    private final RecentEntries recent = new RecentEntries(BEHIND_MAX, CHANGES_MAX);
+    private final FeedBacklog backlog = new FeedBacklog(BEHIND_MAX, CHANGES_MAX);
     private final Set<ListenerRegistration> registered = new LinkedHashSet<>();
     private final Deque<ListenerRegistration> toUpdate = new ArrayDeque<>();
     private FeedEvent.State newest;
@@ -145,7 +145,7 @@ final class ListenerPositions {
         try {
             FeedEntry entry =
                     FeedEntry.matched(newest.commit().commit(), next.commit().commit(), single, number, matches);
-            recent.add(entry);
+            backlog.add(entry);
             newest = next;
             for (WatchedPattern watchedPattern : matches.patterns()) {
                 for (ListenerRegistration registration : watchedPattern.registrations) {
@@ -176,7 +176,7 @@ final class ListenerPositions {
         lock.lock();
         try {
             generation++;
-            recent.clear();
+            backlog.clear();
             newest = next;
             for (ListenerRegistration registration : registered) {
                 if (registration.watchedPattern != null && schedule(registration)) { // the others are not admitted yet
@@ -228,10 +228,10 @@ final class ListenerPositions {
     }
 
     private @Nullable DeliveryStep nextEntry(ListenerRegistration registration, WatchedPattern watchedPattern) {
-        FeedEntry entry = recent.from(registration.position);
+        FeedEntry entry = backlog.from(registration.position);
         while (entry != null && entry.hasNoChangesFor(watchedPattern)) {
             registration.position = entry.to();
-            entry = recent.from(registration.position);
+            entry = backlog.from(registration.position);
         }
         if (entry != null) {
             FeedEvent event = entry.event(watchedPattern);
@@ -250,7 +250,7 @@ final class ListenerPositions {
 
     /** Returns the position before the oldest commit that is kept. */
     private FeedPosition oldestPosition() {
-        FeedPosition oldest = recent.start();
+        FeedPosition oldest = backlog.start();
         return oldest == null ? FeedPosition.of(newest.commit()) : oldest;
     }
 
@@ -371,7 +371,7 @@ final class ListenerPositions {
         lock.lock();
         try {
             if (end.equals(oldestPosition())) {
-                recent.addOlder(older);
+                backlog.addOlder(older);
             }
         } finally {
             lock.unlock();
@@ -397,7 +397,7 @@ final class ListenerPositions {
         try {
             for (ListenerRegistration registration : closing) {
                 while (registration.caller != null) {
-                    long left = untilNanos - Threads.nanoTime();
+                    long left = untilNanos - SystemCalls.nanoTime();
                     if (left <= 0) {
                         reports.stillRunning(registration.pattern());
                         break;

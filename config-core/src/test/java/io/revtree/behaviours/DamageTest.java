@@ -15,7 +15,7 @@ import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
 import io.revtree.prolly.ChunkForm;
 import io.revtree.prolly.ChunkRules;
-import io.revtree.refs.CutsRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.sample.Device;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
@@ -202,7 +202,7 @@ class DamageTest {
                         .forEach(commits::add);
             }
             assertThat(ConfigRoot.verify(store).faults()).isEmpty();
-            BlobId cuts = Objects.requireNonNull(CutsRef.object(store.readRef(CutsRef.REF)));
+            BlobId cuts = Objects.requireNonNull(HistoryCutsRef.object(store.readRef(HistoryCutsRef.REF)));
             for (BlobId lost : ids(store)) {
                 if (!lost.equals(cuts)) {
                     checkAffectedCommits(store, lost, commits);

@@ -12,8 +12,8 @@ import io.revtree.UnreadableTreeException;
 import io.revtree.Verification;
 import io.revtree.VerifyFault;
 import io.revtree.VerifyProgress;
-import io.revtree.refs.CutsRef;
 import io.revtree.refs.HeadRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.TagRef;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
@@ -190,7 +190,7 @@ class VerificationTest extends TreeTestBase {
         String pinned = store.listRefs("expiring/").keySet().iterator().next();
         try (KvStore copy = KvStores.open("memory:");
                 Stream<BlobId> ids = copyOf(store, copy).scanBlobs()) {
-            BlobId cuts = Objects.requireNonNull(CutsRef.object(store.readRef("shallow")));
+            BlobId cuts = Objects.requireNonNull(HistoryCutsRef.object(store.readRef("shallow")));
             List<BlobId> copied = ids.sorted().toList();
             Set<BlobId> lost = new HashSet<>(Set.of(cuts));
             for (int i = 0; i < copied.size(); i += 5) {

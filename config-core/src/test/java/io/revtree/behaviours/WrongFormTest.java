@@ -17,7 +17,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
-import io.revtree.refs.CutsRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Note;
 import io.revtree.sample.Voltha;
@@ -183,8 +183,8 @@ class WrongFormTest {
                 root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
                 root.collectGarbage();
             }
-            byte[] shallow = Objects.requireNonNull(store.readRef(CutsRef.REF));
-            BlobId cuts = Objects.requireNonNull(CutsRef.object(shallow));
+            byte[] shallow = Objects.requireNonNull(store.readRef(HistoryCutsRef.REF));
+            BlobId cuts = Objects.requireNonNull(HistoryCutsRef.object(shallow));
             byte[] body = ForgedStore.body(new ObjectReader(store, 0).read(cuts));
             byte[] longer = Arrays.copyOf(body, body.length + 1);
             byte[] flags = body.clone();
@@ -198,7 +198,7 @@ class WrongFormTest {
                 }
                 forgery.id().writeTo(value, at);
                 KvStore forged = new TamperedStore(
-                        store, Map.of(forgery.id(), forgery.stored()), Set.of(), Map.of(CutsRef.REF, value));
+                        store, Map.of(forgery.id(), forgery.stored()), Set.of(), Map.of(HistoryCutsRef.REF, value));
                 assertThat(ConfigRoot.verify(forged).faults())
                         .extracting(VerifyFault::problem)
                         .anySatisfy(problem -> assertThat(problem)

@@ -30,7 +30,7 @@ class CommitsTest {
     @BeforeEach
     void write() {
         store = FaultyStore.over(KvStores.open("memory:"), 1);
-        Commits commits = new Commits(store, new ObjectReader(store, 0), CutsSource.fixed(Cuts.NONE));
+        Commits commits = new Commits(store, new ObjectReader(store, 0), HistoryCutsSource.fixed(HistoryCuts.NONE));
         SkipChain skipChain = null;
         for (int i = 0; i < LENGTH; i++) {
             ObjectBatch batch = new ObjectBatch();
@@ -58,7 +58,7 @@ class CommitsTest {
     }
 
     private Commits cold() {
-        return new Commits(store, new ObjectReader(store, 1 << 20), CutsSource.fixed(Cuts.NONE));
+        return new Commits(store, new ObjectReader(store, 1 << 20), HistoryCutsSource.fixed(HistoryCuts.NONE));
     }
 
     @Test

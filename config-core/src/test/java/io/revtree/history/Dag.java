@@ -33,12 +33,12 @@ public final class Dag {
 
     public Dag(KvStore store) {
         this.store = store;
-        this.commits = new Commits(store, new ObjectReader(store, 1 << 20), CutsSource.fixed(Cuts.NONE));
+        this.commits = new Commits(store, new ObjectReader(store, 1 << 20), HistoryCutsSource.fixed(HistoryCuts.NONE));
     }
 
     /** Returns the commits of a store, as a process that has just started sees them. */
     public static Commits commits(KvStore store) {
-        return new Commits(store, new ObjectReader(store, 1 << 20), CutsSource.fixed(Cuts.NONE));
+        return new Commits(store, new ObjectReader(store, 1 << 20), HistoryCutsSource.fixed(HistoryCuts.NONE));
     }
 
     /** Creates the first commit of a tree. */

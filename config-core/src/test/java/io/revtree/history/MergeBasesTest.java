@@ -23,7 +23,7 @@ class MergeBasesTest {
 
     private final FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
     private final Dag dag = new Dag(store);
-    private Cuts cuts = Cuts.NONE;
+    private HistoryCuts cuts = HistoryCuts.NONE;
 
     private List<CommitObject> bases(CommitObject one, CommitObject other) {
         List<CommitObject> bases = new MergeBases(cold()).of(one, other);
@@ -32,7 +32,7 @@ class MergeBasesTest {
     }
 
     private Commits cold() {
-        return new Commits(store, new ObjectReader(store, 1 << 20), CutsSource.fixed(cuts));
+        return new Commits(store, new ObjectReader(store, 1 << 20), HistoryCutsSource.fixed(cuts));
     }
 
     private long readsOf(Runnable search) {
@@ -85,7 +85,8 @@ class MergeBasesTest {
         try (KvStore fresh = KvStores.open("memory:")) {
             Dag grown = new Dag(fresh);
             grown.grow(random, 40);
-            Commits commits = new Commits(fresh, new ObjectReader(fresh, 1 << 20), CutsSource.fixed(Cuts.NONE));
+            Commits commits =
+                    new Commits(fresh, new ObjectReader(fresh, 1 << 20), HistoryCutsSource.fixed(HistoryCuts.NONE));
             for (int i = 0; i < 40; i++) {
                 CommitObject one = any(grown, random);
                 CommitObject other = any(grown, random);
@@ -105,7 +106,8 @@ class MergeBasesTest {
         try (KvStore fresh = KvStores.open("memory:")) {
             Dag grown = new Dag(fresh);
             grown.grow(random, 60);
-            Commits commits = new Commits(fresh, new ObjectReader(fresh, 1 << 20), CutsSource.fixed(Cuts.NONE));
+            Commits commits =
+                    new Commits(fresh, new ObjectReader(fresh, 1 << 20), HistoryCutsSource.fixed(HistoryCuts.NONE));
             List<CommitObject> from = List.of(any(grown, random), any(grown, random), any(grown, random));
             List<CommitObject> walked = commits.all(from).toList();
             assertThat(walked)
@@ -179,18 +181,20 @@ class MergeBasesTest {
         store.deleteBlobs(List.of(gone.id()), store.moment());
 
         cut(
-                new Cuts.Cut(kept.id(), 3, creating.id(), List.of(), false),
-                new Cuts.Cut(above.id(), 3, null, List.of(creating.id()), false));
+                new HistoryCuts.Cut(kept.id(), 3, creating.id(), List.of(), false),
+                new HistoryCuts.Cut(above.id(), 3, null, List.of(creating.id()), false));
         assertThat(bases(one, other)).containsExactly(creating);
 
-        cut(new Cuts.Cut(kept.id(), 3, null, List.of(), false), new Cuts.Cut(above.id(), 3, null, List.of(), false));
+        cut(
+                new HistoryCuts.Cut(kept.id(), 3, null, List.of(), false),
+                new HistoryCuts.Cut(above.id(), 3, null, List.of(), false));
         assertThat(bases(one, other)).isEmpty();
         assertThat(cold().isFirstParentAncestor(kept, one)).isTrue();
         assertThat(bases(dag.merge(other, one), kept)).containsExactly(kept);
         assertThat(cold().all(List.of(one))).hasSize(3);
     }
 
-    private void cut(Cuts.Cut... cuts) {
-        this.cuts = new Cuts(List.of(cuts));
+    private void cut(HistoryCuts.Cut... cuts) {
+        this.cuts = new HistoryCuts(List.of(cuts));
     }
 }

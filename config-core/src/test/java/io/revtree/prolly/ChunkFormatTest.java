@@ -84,12 +84,11 @@ class ChunkFormatTest {
             StoredObject object =
                     StoredObject.encode(ObjectKind.CHUNK, List.of(), ((RootPlace.Inside) small.rootPlace()).body());
             bench.store.writeBlobs(Map.of(object.id(), object.stored()));
-            assertThatThrownBy(
-                            () -> ProllyMap.linked(bench.context, object.id()).size())
+            assertThatThrownBy(() -> ProllyMap.linked(bench.loader, object.id()).size())
                     .isInstanceOf(CorruptObjectException.class)
                     .hasMessageContaining("inside");
             byte[] large = TestMaps.root(bench.of(numbered(8, 40))).body();
-            assertThatThrownBy(() -> ProllyMap.inside(bench.context, large, 0, large.length, List.of()))
+            assertThatThrownBy(() -> ProllyMap.inside(bench.loader, large, 0, large.length, List.of()))
                     .isInstanceOf(CorruptObjectException.class)
                     .hasMessageContaining("at most 256");
         }
@@ -108,7 +107,7 @@ class ChunkFormatTest {
             body.uvarint(map.size());
             byte[] bytes = body.toByteArray();
             assertThatThrownBy(() -> ProllyMap.inside(
-                            bench.context,
+                            bench.loader,
                             bytes,
                             0,
                             bytes.length,
@@ -126,7 +125,7 @@ class ChunkFormatTest {
             Chunk root = TestMaps.root(map);
             for (int wrong = 0; wrong < 3; wrong++) {
                 byte[] bytes = inner(root, wrong);
-                ProllyMap<TestValue> damaged = ProllyMap.inside(bench.context, bytes, 0, bytes.length, links(root));
+                ProllyMap<TestValue> damaged = ProllyMap.inside(bench.loader, bytes, 0, bytes.length, links(root));
                 assertThatThrownBy(() -> TestMaps.content(damaged))
                         .as("wrong in way %d", wrong)
                         .isInstanceOf(CorruptObjectException.class)
@@ -178,11 +177,11 @@ class ChunkFormatTest {
         try (TestMaps bench = new TestMaps()) {
             StoredObject object = StoredObject.encode(ObjectKind.CHUNK, links(random), mutatedBody(bench, random));
             bench.store.writeBlobs(Map.of(object.id(), object.stored()));
-            readAll(bench, ProllyMap.linked(bench.context, object.id()));
+            readAll(bench, ProllyMap.linked(bench.loader, object.id()));
             byte[] body = Arrays.copyOfRange(object.body(), object.bodyFrom(), object.bodyTo());
             try {
                 assertThat(ProllyMap.linksTakenBy(body, 0, body.length)).isBetween(0, body.length);
-                readAll(bench, ProllyMap.inside(bench.context, body, 0, body.length, object.links()));
+                readAll(bench, ProllyMap.inside(bench.loader, body, 0, body.length, object.links()));
             } catch (CorruptObjectException e) {
                 assertThat(e.getMessage()).isNotEmpty();
             }

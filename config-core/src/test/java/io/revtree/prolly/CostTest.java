@@ -196,11 +196,11 @@ class CostTest {
             while (cursor.next()) {
                 assertThat(cursor.value().body()).hasSize(RECORD_BYTES);
                 if (count++ % 1_000 == 0) {
-                    assertThat(small.context.reader().cachedBytes()).isLessThan(bound + 100_000);
+                    assertThat(small.loader.reader().cachedBytes()).isLessThan(bound + 100_000);
                 }
             }
             assertThat(count).isEqualTo(RECORDS);
-            assertThat(small.context.reader().cachedBytes()).isGreaterThan(bound / 4);
+            assertThat(small.loader.reader().cachedBytes()).isGreaterThan(bound / 4);
         }
     }
 

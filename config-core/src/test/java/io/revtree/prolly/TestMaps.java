@@ -25,7 +25,7 @@ final class TestMaps implements AutoCloseable {
     static final long CACHE_BYTES = 64L << 20;
 
     final KvStore store;
-    final MapContext<TestValue> context;
+    final ChunkLoader<TestValue> loader;
 
     TestMaps() {
         this(KvStores.open("memory:"), ChunkRules.DEFAULT, CACHE_BYTES);
@@ -33,7 +33,7 @@ final class TestMaps implements AutoCloseable {
 
     TestMaps(KvStore store, ChunkRules rules, long cacheBytes) {
         this.store = store;
-        this.context = new MapContext<>(new ObjectReader(store, cacheBytes), rules, new TestValue.Codec());
+        this.loader = new ChunkLoader<>(new ObjectReader(store, cacheBytes), rules, new TestValue.Codec());
     }
 
     @Override
@@ -43,7 +43,7 @@ final class TestMaps implements AutoCloseable {
 
     /** Opens the same store with an empty cache. */
     TestMaps reopened() {
-        return new TestMaps(store, context.rules(), CACHE_BYTES);
+        return new TestMaps(store, loader.rules(), CACHE_BYTES);
     }
 
     static Key key(String text) {
@@ -56,7 +56,7 @@ final class TestMaps implements AutoCloseable {
     }
 
     ProllyMap<TestValue> empty() {
-        return ProllyMap.empty(context);
+        return ProllyMap.empty(loader);
     }
 
     ProllyMap<TestValue> of(Map<Key, TestValue> content) {
@@ -90,9 +90,9 @@ final class TestMaps implements AutoCloseable {
             byte[] body = inside.body();
             assertThat(ProllyMap.linksTakenBy(body, 0, body.length))
                     .isEqualTo(inside.links().size());
-            return ProllyMap.inside(context, body, 0, body.length, inside.links());
+            return ProllyMap.inside(loader, body, 0, body.length, inside.links());
         }
-        return ProllyMap.linked(context, ((RootPlace.Linked) map.rootPlace()).id());
+        return ProllyMap.linked(loader, ((RootPlace.Linked) map.rootPlace()).id());
     }
 
     static NavigableMap<Key, TestValue> content(ProllyMap<TestValue> map) {
@@ -147,7 +147,7 @@ final class TestMaps implements AutoCloseable {
         ids.add(chunk.id());
         for (int i = 0; i < chunk.count(); i++) {
             if (chunk.level() > 0) {
-                addReachable(context.child(chunk, i), ids);
+                addReachable(loader.child(chunk, i), ids);
             } else if (chunk.isLinked(i)) {
                 ids.add(chunk.linkOf(i));
             }

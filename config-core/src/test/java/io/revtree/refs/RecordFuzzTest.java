@@ -11,7 +11,7 @@ import io.revtree.RevisionNotFoundException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.StoredObject;
@@ -88,9 +88,9 @@ class RecordFuzzTest {
         if (gc != null) {
             assertThat(CollectionEpochs.epoch(CollectionEpochs.value(gc))).isEqualTo(gc);
         }
-        Long epoch = read(() -> CutsRef.epoch(CutsRef.inEpoch(value, CutsRef.epoch(value))));
+        Long epoch = read(() -> HistoryCutsRef.epoch(HistoryCutsRef.inEpoch(value, HistoryCutsRef.epoch(value))));
         if (epoch != null) {
-            assertThat(epoch).isEqualTo(CutsRef.epoch(value));
+            assertThat(epoch).isEqualTo(HistoryCutsRef.epoch(value));
         }
     }
 
@@ -109,7 +109,7 @@ class RecordFuzzTest {
     @FuzzTest
     void aValidCutsObjectIsTheOnlyOneForItsContent(byte[] body) {
         StoredObject object = StoredObject.encode(ObjectKind.CUTS, List.of(), body);
-        Cuts cuts = read(() -> Cuts.DECODER.decode(object));
+        HistoryCuts cuts = read(() -> HistoryCuts.DECODER.decode(object));
         if (cuts != null) {
             assertThat(cuts.encode().id()).isEqualTo(object.id());
         }

@@ -9,7 +9,7 @@ import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.histories.Checker;
 import io.revtree.histories.Journal;
-import io.revtree.refs.CutsRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.StoreMeta;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
@@ -170,7 +170,7 @@ final class Audit {
             }
         }
         checkWhole(root);
-        assertThat(store.readRef(CutsRef.REF) == null && expectedRefs.mayBePruned())
+        assertThat(store.readRef(HistoryCutsRef.REF) == null && expectedRefs.mayBePruned())
                 .as("%s: that history was cut is known", what)
                 .isFalse();
     }

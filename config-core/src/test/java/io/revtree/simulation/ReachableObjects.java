@@ -1,12 +1,12 @@
 package io.revtree.simulation;
 
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
-import io.revtree.refs.CutsRef;
 import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.store.BlobId;
@@ -47,13 +47,13 @@ final class ReachableObjects {
      * @param blobs returns the blob of an id, or null
      */
     Set<BlobId> of(SortedMap<String, byte[]> refs, boolean pending, Blobs blobs) {
-        byte[] shallow = refs.get(CutsRef.REF);
-        BlobId cutsId = CutsRef.object(shallow);
+        byte[] shallow = refs.get(HistoryCutsRef.REF);
+        BlobId cutsId = HistoryCutsRef.object(shallow);
         Set<BlobId> met = new HashSet<>();
-        Cuts cuts = Cuts.NONE;
+        HistoryCuts cuts = HistoryCuts.NONE;
         if (cutsId != null) {
             met.add(cutsId);
-            cuts = Cuts.DECODER.decode(read(cutsId, blobs.at(cutsId), CutsRef.REF));
+            cuts = HistoryCuts.DECODER.decode(read(cutsId, blobs.at(cutsId), HistoryCutsRef.REF));
         }
         for (Map.Entry<String, byte[]> ref : refs.entrySet()) {
             for (BlobId root : roots(ref.getKey(), ref.getValue(), pending)) {
@@ -91,7 +91,7 @@ final class ReachableObjects {
         return List.of();
     }
 
-    private void walk(String ref, BlobId root, Cuts cuts, Set<BlobId> met, Blobs blobs) {
+    private void walk(String ref, BlobId root, HistoryCuts cuts, Set<BlobId> met, Blobs blobs) {
         Deque<BlobId> left = new ArrayDeque<>(List.of(root));
         while (!left.isEmpty()) {
             BlobId id = left.pop();
@@ -101,7 +101,7 @@ final class ReachableObjects {
                     throw new AssertionError("object " + id + " is missing, to which " + ref + " leads");
                 }
                 Points points = known.computeIfAbsent(id, key -> points(key, stored, ref));
-                Cuts.Cut cut = points.commit ? cuts.at(id) : null;
+                HistoryCuts.Cut cut = points.commit ? cuts.at(id) : null;
                 left.addAll(cut == null ? points.ids : points.ids.subList(0, BEFORE_PARENTS));
                 if (cut != null) {
                     left.addAll(cut.parents());

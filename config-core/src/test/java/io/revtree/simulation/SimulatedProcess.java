@@ -8,7 +8,7 @@ import io.revtree.histories.RandomEdits;
 import io.revtree.histories.Writer;
 import io.revtree.sample.Voltha;
 import io.revtree.store.StoreException;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ final class SimulatedProcess {
             workers.add(worker);
             worker.start();
         }
-        workers.forEach(worker -> Threads.await(worker, PATIENCE_NANOS));
+        workers.forEach(worker -> SystemCalls.await(worker, PATIENCE_NANOS));
     }
 
     private ConfigRoot opened() {

@@ -6,7 +6,7 @@ import io.revtree.simulation.Faults.CurrentRates;
 import io.revtree.simulation.SimulatedProcess.Budget;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreLimits;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,7 @@ final class Simulation {
             slots.add(slot);
             slot.start();
         }
-        slots.forEach(slot -> Threads.await(slot, PATIENCE_NANOS));
+        slots.forEach(slot -> SystemCalls.await(slot, PATIENCE_NANOS));
         currentRates.value = FaultRates.NONE;
         scheduler.rest(LATE_NANOS);
         state.land(scheduler.now());
@@ -97,7 +97,7 @@ final class Simulation {
             SimulatedProcess process = new SimulatedProcess(number + "x" + life, this);
             Thread main = process.thread("main", () -> process.live(plan.threads(), budget));
             main.start();
-            Threads.await(main, PATIENCE_NANOS);
+            SystemCalls.await(main, PATIENCE_NANOS);
             if (!process.isDead()) {
                 alive.add(process);
                 return;
@@ -115,7 +115,7 @@ final class Simulation {
             }
         });
         end.start();
-        Threads.await(end, PATIENCE_NANOS);
+        SystemCalls.await(end, PATIENCE_NANOS);
     }
 
     /** Checks after each change that everything reachable from valid refs exists. */

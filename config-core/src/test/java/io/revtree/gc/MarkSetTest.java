@@ -1,4 +1,4 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

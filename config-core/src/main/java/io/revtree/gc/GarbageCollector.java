@@ -1,4 +1,4 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import io.revtree.CollectOptions;
 import io.revtree.CollectProgress;
@@ -8,7 +8,7 @@ import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.history.Commits;
 import io.revtree.refs.CollectionEpochs;
-import io.revtree.refs.CutsRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefSnapshot;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
@@ -123,12 +123,12 @@ public final class GarbageCollector {
     }
 
     private MarkSet mark(RefSnapshot roots) {
-        byte[] shallow = roots.value(CutsRef.REF);
+        byte[] shallow = roots.value(HistoryCutsRef.REF);
         Marker marker = new Marker(store, throttle, count -> {
             marked = count;
             reportProgress();
         });
-        BlobId cuts = CutsRef.object(shallow);
+        BlobId cuts = HistoryCutsRef.object(shallow);
         if (cuts != null) {
             marker.object(cuts);
         }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loader of chunks and values, shared by all {@link ProllyMap}s of one value type in one store. It finds the targets of
  * entries: in the slot, else in the cache, else in the store. Create one for each codec and keep it, because two
- * contexts share nothing in the cache. Thread-safe.
+ * loaders share nothing in the cache. Thread-safe.
  *
  * @param <V> the type of the values
  */
-public final class MapContext<V extends LeafValue<V>> {
+public final class ChunkLoader<V extends LeafValue<V>> {
 
     /** Greatest number of chunks or values that are read ahead of their use. */
     static final int AHEAD_MAX = 64;
@@ -29,7 +29,7 @@ public final class MapContext<V extends LeafValue<V>> {
     private final ValueDecoder<V> codec;
     private final ObjectDecoder<Chunk> chunks = new Chunks();
 
-    public MapContext(ObjectReader reader, ChunkRules rules, ValueDecoder<V> codec) {
+    public ChunkLoader(ObjectReader reader, ChunkRules rules, ValueDecoder<V> codec) {
         this.reader = reader;
         this.rules = rules;
         this.codec = codec;
@@ -129,7 +129,7 @@ public final class MapContext<V extends LeafValue<V>> {
     }
 
     /** Returns the value of an entry; only for chunks of level 0. */
-    @SuppressWarnings("unchecked") // the slots of a chunk hold only what this context put there
+    @SuppressWarnings("unchecked") // the slots of a chunk hold only what this loader put there
     V value(Chunk leaf, int i) {
         Object known = follow(leaf.slot(i));
         if (known != null) {

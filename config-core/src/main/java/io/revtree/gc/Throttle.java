@@ -1,7 +1,7 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import io.revtree.CollectionInterruptedException;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class Throttle {
 
     private final long perSecondMax;
-    private long freeAtNanos = Threads.nanoTime();
+    private long freeAtNanos = SystemCalls.nanoTime();
 
     /**
      * Creates a limit.
@@ -32,9 +32,9 @@ final class Throttle {
         if (perSecondMax == 0) {
             return;
         }
-        long now = Threads.nanoTime();
-        for (long left = freeAtNanos - now; left > 0; left = freeAtNanos - Threads.nanoTime()) {
-            Threads.parkNanos(this, left);
+        long now = SystemCalls.nanoTime();
+        for (long left = freeAtNanos - now; left > 0; left = freeAtNanos - SystemCalls.nanoTime()) {
+            SystemCalls.parkNanos(this, left);
             checkInterrupt();
         }
         long from = freeAtNanos - now > 0 ? freeAtNanos : now;

@@ -5,8 +5,8 @@ import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
-import io.revtree.history.CutsSource;
+import io.revtree.history.HistoryCuts;
+import io.revtree.history.HistoryCutsSource;
 import io.revtree.history.PruneRetry;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectReader;
@@ -15,7 +15,7 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
-import io.revtree.thread.Threads;
+import io.revtree.thread.SystemCalls;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Like a head, the ref has an epoch. A collection may delete the object of a publish that was prepared before the
  * collection began, and the new epoch makes such a publish fail.
  */
-public final class CutsRef implements CutsSource {
+public final class HistoryCutsRef implements HistoryCutsSource {
 
     /** Name of the ref. */
     public static final String REF = "shallow";
@@ -40,9 +40,9 @@ public final class CutsRef implements CutsSource {
     private final RefWriter writer;
     private volatile @Nullable Known known;
 
-    private record Known(@Nullable BlobId object, Cuts cuts) {}
+    private record Known(@Nullable BlobId object, HistoryCuts cuts) {}
 
-    public CutsRef(KvStore store, ObjectReader reader) {
+    public HistoryCutsRef(KvStore store, ObjectReader reader) {
         this.store = store;
         this.reader = reader;
         this.writer = new RefWriter(store);
@@ -55,16 +55,16 @@ public final class CutsRef implements CutsSource {
 
     /** Returns the cuts as they were last read, and reads them if they never were. */
     @Override
-    public Cuts cuts() {
+    public HistoryCuts cuts() {
         Known last = known;
         return last == null ? reload() : last.cuts;
     }
 
     /** Reads the cuts from the store. Returns the same object as before if they have not changed. */
     @Override
-    public Cuts reload() {
+    public HistoryCuts reload() {
         return PruneRetry.read("the ref " + REF, value(), this::value, value -> {
-            Cuts cuts = of(value);
+            HistoryCuts cuts = of(value);
             known = new Known(object(value), cuts);
             return cuts;
         });
@@ -97,13 +97,15 @@ public final class CutsRef implements CutsSource {
      *
      * @throws CorruptObjectException if their object is missing
      */
-    public Cuts of(byte @Nullable [] value) {
+    public HistoryCuts of(byte @Nullable [] value) {
         BlobId object = object(value);
         Known last = known;
         if (last != null && Objects.equals(object, last.object)) {
             return last.cuts;
         }
-        return object == null ? Cuts.NONE : reader.load(object, Cuts.DECODER).value();
+        return object == null
+                ? HistoryCuts.NONE
+                : reader.load(object, HistoryCuts.DECODER).value();
     }
 
     /**
@@ -116,7 +118,7 @@ public final class CutsRef implements CutsSource {
         if (isAnnounced(current)) {
             return current; // by another prune, which may be dead; the first one to replace the cuts wins
         }
-        byte[] next = value(object(current), epoch(current), Threads.random() | 1);
+        byte[] next = value(object(current), epoch(current), SystemCalls.random() | 1);
         return move(current, next) ? next : null;
     }
 
@@ -150,7 +152,7 @@ public final class CutsRef implements CutsSource {
     }
 
     /** Replaces the cuts, if the ref still holds the expected value. */
-    public Outcome replace(byte @Nullable [] expected, Cuts cuts) {
+    public Outcome replace(byte @Nullable [] expected, HistoryCuts cuts) {
         ObjectBatch batch = new ObjectBatch();
         StoredObject object = cuts.encode();
         object.addTo(batch);

@@ -1,4 +1,4 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import io.revtree.collection.FingerprintTable;
 import io.revtree.collection.SipHash;

@@ -1,12 +1,12 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Retention;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
 import io.revtree.history.Dag;
+import io.revtree.history.HistoryCuts;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.RefSnapshot;
 import io.revtree.refs.TagRef;
@@ -56,7 +56,7 @@ class RetentionWalkTest {
         Retention retention = any(random, 2);
 
         Commits whole = Dag.commits(store);
-        Cuts cuts = Cuts.NONE;
+        HistoryCuts cuts = HistoryCuts.NONE;
         for (Retention each : List.of(retention, Retention.latestAndTagged())) {
             RetentionWalk walk = new RetentionWalk(whole, cuts, each.grace(Duration.ZERO))
                     .of(RefSnapshot.read(store), progress -> {});

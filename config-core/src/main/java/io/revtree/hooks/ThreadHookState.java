@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * commits whose after hooks are still to be called. After hooks wait until the thread has left every commit, edit and
  * hook, so that they never run within another hook or while the thread holds up other commits.
  */
-final class HookThread {
+final class ThreadHookState {
 
     /** Maximum nesting depth of before hooks, and maximum length of a chain of commits made by after hooks. */
     static final int DEPTH_MAX = 16;
@@ -17,7 +17,7 @@ final class HookThread {
     /** Maximum number of commits made by after hooks whose own after hooks have not been called yet. */
     static final int DUE_MAX = 1_000;
 
-    private static final ThreadLocal<@Nullable HookThread> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable ThreadHookState> CURRENT = new ThreadLocal<>();
 
     private final Deque<AfterHookRun> due = new ArrayDeque<>();
     private @Nullable RunningHook running;
@@ -25,22 +25,22 @@ final class HookThread {
     private boolean reading;
     private int entered;
 
-    private HookThread() {}
+    private ThreadHookState() {}
 
     /** Returns the state of the current thread; null if it is in no commit, edit or hook. */
-    static @Nullable HookThread current() {
+    static @Nullable ThreadHookState current() {
         return CURRENT.get();
     }
 
     /** Enters a commit, an edit or a hook; {@link #leave} must follow. */
-    static HookThread enter() {
-        HookThread thread = CURRENT.get();
-        if (thread == null) {
-            thread = new HookThread();
-            CURRENT.set(thread);
+    static ThreadHookState enter() {
+        ThreadHookState state = CURRENT.get();
+        if (state == null) {
+            state = new ThreadHookState();
+            CURRENT.set(state);
         }
-        thread.entered++;
-        return thread;
+        state.entered++;
+        return state;
     }
 
     /** Leaves what was entered last. The outermost call runs the after hooks that are due. */
@@ -62,8 +62,8 @@ final class HookThread {
 
     /** Returns whether a read hook is running in this thread. */
     static boolean isReading() {
-        HookThread thread = CURRENT.get();
-        return thread != null && thread.reading;
+        ThreadHookState state = CURRENT.get();
+        return state != null && state.reading;
     }
 
     /** Sets whether a read hook is running, and returns the previous value. */

@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clock, parking, random numbers and new threads: those of the system, or those of a simulation in a
+ * Calls for the clock, parking, random numbers and new threads. They go to the system, or to the simulation in a
  * {@link SimulationThread}. Thread-safe.
  */
-public final class Threads {
+public final class SystemCalls {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private Threads() {}
+    private SystemCalls() {}
 
     /** Returns the time as {@link System#nanoTime} does. */
     public static long nanoTime() {

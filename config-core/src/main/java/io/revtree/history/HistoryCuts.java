@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Source: Git's grafts and its file {@code shallow}, which has no ancestors behind the cut.
  */
-public final class Cuts {
+public final class HistoryCuts {
 
     /** History without a cut. */
-    public static final Cuts NONE = new Cuts(List.of());
+    public static final HistoryCuts NONE = new HistoryCuts(List.of());
 
     /** Decodes stored objects into cuts. */
-    public static final ObjectDecoder<Cuts> DECODER = new Decoder();
+    public static final ObjectDecoder<HistoryCuts> DECODER = new Decoder();
 
     /**
      * Replacement for the parents of one commit.
@@ -72,7 +72,7 @@ public final class Cuts {
     private final long[] sequences;
 
     /** Creates cuts of different commits. */
-    public Cuts(Collection<Cut> cuts) {
+    public HistoryCuts(Collection<Cut> cuts) {
         Map<BlobId, Cut> sorted = new TreeMap<>();
         cuts.forEach(cut -> sorted.put(cut.commit(), cut));
         byCommit.putAll(sorted);
@@ -105,7 +105,7 @@ public final class Cuts {
     }
 
     /** Returns these cuts after a commit was brought back that is in none of the histories that they leave. */
-    public Cuts bringingBack(CommitObject commit) {
+    public HistoryCuts bringingBack(CommitObject commit) {
         Cut there = at(commit.id());
         List<BlobId> parents = commit.parents();
         if (there == null) {
@@ -116,18 +116,18 @@ public final class Cuts {
         }
         Map<BlobId, Cut> all = new LinkedHashMap<>(byCommit);
         all.put(commit.id(), there.asBroughtBack());
-        return new Cuts(all.values());
+        return new HistoryCuts(all.values());
     }
 
     /**
      * Returns the cuts for the history in which the common ancestors of any two commits are known: nothing behind a
      * commit that was brought back belongs to it.
      */
-    public Cuts known() {
+    public HistoryCuts known() {
         if (broughtBack().isEmpty()) {
             return this;
         }
-        return new Cuts(byCommit.values().stream()
+        return new HistoryCuts(byCommit.values().stream()
                 .map(cut -> cut.broughtBack ? new Cut(cut.commit, cut.sequence, null, List.of(), true) : cut)
                 .toList());
     }
@@ -174,7 +174,7 @@ public final class Cuts {
 
     @Override
     public boolean equals(@Nullable Object object) {
-        return object instanceof Cuts other && byCommit.equals(other.byCommit);
+        return object instanceof HistoryCuts other && byCommit.equals(other.byCommit);
     }
 
     @Override
@@ -182,7 +182,7 @@ public final class Cuts {
         return byCommit.hashCode();
     }
 
-    private static final class Decoder implements ObjectDecoder<Cuts> {
+    private static final class Decoder implements ObjectDecoder<HistoryCuts> {
 
         private static final long HEAP_BYTES_EACH = 300;
 
@@ -192,7 +192,7 @@ public final class Cuts {
         }
 
         @Override
-        public Cuts decode(StoredObject object) {
+        public HistoryCuts decode(StoredObject object) {
             ByteReader reader = object.bodyReader();
             List<Cut> cuts = new ArrayList<>();
             BlobId previous = null;
@@ -218,11 +218,11 @@ public final class Cuts {
             if (!reader.atEnd()) {
                 throw new CorruptObjectException("bytes follow the cuts in object " + object.id());
             }
-            return new Cuts(cuts);
+            return new HistoryCuts(cuts);
         }
 
         @Override
-        public long heapBytes(Cuts cuts) {
+        public long heapBytes(HistoryCuts cuts) {
             return HEAP_BYTES_EACH * cuts.byCommit.size();
         }
     }

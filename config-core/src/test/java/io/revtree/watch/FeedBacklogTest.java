@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limits of what is kept for listeners that are behind. */
-class RecentEntriesTest {
+class FeedBacklogTest {
 
     private final WatchedPattern watchedPattern = new WatchedPattern(PathPattern.parse("/**"), 0);
 
@@ -49,26 +49,26 @@ class RecentEntriesTest {
 
     @Test
     void entriesAndTheirChangesAreLimited() {
-        RecentEntries recent = new RecentEntries(100, 50);
+        FeedBacklog backlog = new FeedBacklog(100, 50);
         List<FeedEntry> entries = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             entries.add(entry(i, 1 + i % 10));
-            recent.add(entries.get(i));
+            backlog.add(entries.get(i));
             assertThat(entries.stream().mapToInt(FeedEntry::size).sum()).isLessThanOrEqualTo(50);
             assertThat(entries.get(i).event(watchedPattern)).isNotNull();
         }
-        assertThat(recent.from(position(399))).isNull();
-        assertThat(recent.from(position(400))).isSameAs(entries.get(400));
-        assertThat(recent.start()).isEqualTo(position(400));
+        assertThat(backlog.from(position(399))).isNull();
+        assertThat(backlog.from(position(400))).isSameAs(entries.get(400));
+        assertThat(backlog.start()).isEqualTo(position(400));
     }
 
     @Test
     void theNewestEntryKeepsItsChangesWhateverTheirNumber() {
-        RecentEntries recent = new RecentEntries(100, 50);
+        FeedBacklog backlog = new FeedBacklog(100, 50);
         FeedEntry large = entry(0, 200);
-        recent.add(large);
+        backlog.add(large);
         assertThat(large.size()).isEqualTo(200);
-        recent.add(entry(1, 1));
+        backlog.add(entry(1, 1));
         assertThat(large.size()).isZero();
     }
 

@@ -3,6 +3,6 @@
  * to. The package {@code refs} defines what keeps a commit.
  */
 @NullMarked
-package io.revtree.collect;
+package io.revtree.gc;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.PruneProgress;
 import io.revtree.Retention;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.Cuts;
+import io.revtree.history.HistoryCuts;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.RefSnapshot;
 import io.revtree.store.BlobId;
@@ -47,21 +47,21 @@ final class RetentionWalk {
     private static final int REPORT_EVERY = 1_000;
 
     private final Commits history;
-    private final Cuts oldCuts;
+    private final HistoryCuts oldCuts;
     private final Retention retention;
 
     private final NavigableMap<CommitObject, Inherited> waiting = new TreeMap<>(Commits.NEWEST_FIRST);
     private final Map<BlobId, CutCandidate> candidates = new HashMap<>();
     private final Map<Pair, Boolean> descents = new HashMap<>();
-    private final List<Cuts.Cut> graceCuts = new ArrayList<>();
+    private final List<HistoryCuts.Cut> graceCuts = new ArrayList<>();
     private final Set<BlobId> droppedParents = new LinkedHashSet<>();
-    private Cuts cuts = Cuts.NONE;
+    private HistoryCuts cuts = HistoryCuts.NONE;
     private long kept;
     private long dropped;
     private @Nullable CommitObject newestDropped;
     private @Nullable CommitObject oldestDropped;
 
-    RetentionWalk(Commits commits, Cuts oldCuts, Retention retention) {
+    RetentionWalk(Commits commits, HistoryCuts oldCuts, Retention retention) {
         this.history = commits.by(oldCuts);
         this.oldCuts = oldCuts;
         this.retention = retention;
@@ -113,7 +113,7 @@ final class RetentionWalk {
         private boolean broughtBack;
         private int parentsLeft;
 
-        CutCandidate(long sequence, Cuts.@Nullable Cut oldCut, int parentsLeft) {
+        CutCandidate(long sequence, HistoryCuts.@Nullable Cut oldCut, int parentsLeft) {
             this.sequence = sequence;
             this.cut = oldCut != null;
             this.broughtBack = oldCut != null && oldCut.broughtBack();
@@ -136,17 +136,17 @@ final class RetentionWalk {
             }
         }
         progress.accept(new PruneProgress(kept, dropped));
-        List<Cuts.Cut> all = new ArrayList<>(graceCuts);
+        List<HistoryCuts.Cut> all = new ArrayList<>(graceCuts);
         candidates.forEach((commit, cut) -> {
             cut.others.remove(cut.line);
-            all.add(new Cuts.Cut(commit, cut.sequence, cut.line, List.copyOf(cut.others), cut.broughtBack));
+            all.add(new HistoryCuts.Cut(commit, cut.sequence, cut.line, List.copyOf(cut.others), cut.broughtBack));
         });
-        cuts = new Cuts(all);
+        cuts = new HistoryCuts(all);
         return this;
     }
 
     /** Returns the cuts that the selection needs. */
-    Cuts cuts() {
+    HistoryCuts cuts() {
         return cuts;
     }
 
@@ -235,7 +235,7 @@ final class RetentionWalk {
         inherited.seekingElsewhere.forEach(child -> candidate(child).others.add(commit.id()));
         notifyChildren(inherited, false);
         List<CommitObject> parents = history.parents(commit);
-        Cuts.Cut cut = oldCuts.at(commit.id());
+        HistoryCuts.Cut cut = oldCuts.at(commit.id());
         if (cut != null || !parents.isEmpty()) {
             candidates.put(commit.id(), new CutCandidate(commit.sequence(), cut, parents.size()));
         }
@@ -260,7 +260,7 @@ final class RetentionWalk {
             }
         }
         notifyChildren(inherited, true);
-        Cuts.Cut cut = oldCuts.at(commit.id());
+        HistoryCuts.Cut cut = oldCuts.at(commit.id());
         if (cut != null && (inherited.inGrace || !retention.grace().isZero())) {
             graceCuts.add(cut);
         }
@@ -301,7 +301,7 @@ final class RetentionWalk {
     }
 
     private boolean isFirstParentOnLine(CommitObject commit) {
-        Cuts.Cut cut = oldCuts.at(commit.id());
+        HistoryCuts.Cut cut = oldCuts.at(commit.id());
         return cut == null || cut.line() != null;
     }
 

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Newest entries of a feed, for listeners that are behind. The number of entries is limited, and so is the number of
+ * Backlog of the newest entries of a feed, for listeners that are behind. The number of entries is limited, and so is the number of
  * changes: older entries lose theirs first. Guarded by the lock of its {@link
  * ListenerPositions}.
  */
-final class RecentEntries {
+final class FeedBacklog {
 
     private final int entriesMax;
     private final int changesMax;
@@ -22,7 +22,7 @@ final class RecentEntries {
 
     private int changes;
 
-    RecentEntries(int entriesMax, int changesMax) {
+    FeedBacklog(int entriesMax, int changesMax) {
         this.entriesMax = entriesMax;
         this.changesMax = changesMax;
     }

@@ -1,4 +1,4 @@
-package io.revtree.collect;
+package io.revtree.gc;
 
 import io.revtree.Commit;
 import io.revtree.ContentionException;
@@ -7,8 +7,8 @@ import io.revtree.PruneProgress;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.history.CommitObject;
-import io.revtree.refs.CutsRef;
 import io.revtree.refs.ExpiringRef;
+import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefSnapshot;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
@@ -81,7 +81,7 @@ public final class Pruner {
      * @throws ContentionException if others keep pruning, or keep naming old commits by refs
      */
     public Pruned run() {
-        CutsRef shallow = repository.cutsRef();
+        HistoryCutsRef shallow = repository.cutsRef();
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] announced = shallow.announce();

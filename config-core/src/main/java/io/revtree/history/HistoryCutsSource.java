@@ -1,27 +1,27 @@
 package io.revtree.history;
 
 /** Supplies the cuts of history to {@link Commits}: those in the store, which prunes change, or fixed ones. */
-public interface CutsSource {
+public interface HistoryCutsSource {
 
     /** Returns the cuts as they were last read. They may be outdated. */
-    Cuts cuts();
+    HistoryCuts cuts();
 
     /** Reads the cuts again. */
-    Cuts reload();
+    HistoryCuts reload();
 
     /** Returns whether a commit is kept now. If not, its missing ancestors do not count as damage. */
     boolean isKept(Commits commits, CommitObject commit);
 
     /** Returns cuts that never change, for a history in which every commit is kept. */
-    static CutsSource fixed(Cuts cuts) {
-        return new CutsSource() {
+    static HistoryCutsSource fixed(HistoryCuts cuts) {
+        return new HistoryCutsSource() {
             @Override
-            public Cuts cuts() {
+            public HistoryCuts cuts() {
                 return cuts;
             }
 
             @Override
-            public Cuts reload() {
+            public HistoryCuts reload() {
                 return cuts;
             }
 
