@@ -33,7 +33,7 @@
   </scm>
 
   <modules>
-    <module>revtree-bom</module>
+    <module>dist/revtree-bom</module>
     <module>config-persistence-api</module>
     <module>config-persistence-tck</module>
     <module>store-memory</module>
@@ -838,7 +838,7 @@
         </file>
       </activation>
       <modules>
-        <module>spring-boot-4-tests</module>
+        <module>integration-tests/spring-boot-4-tests</module>
         <module>examples/inventory-service</module>
         <module>integration-tests</module>
         <module>benchmarks</module>

@@ -11,13 +11,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The recorded command line of an earlier release; {@code releases/README.md} describes its files.
+ * The recorded command line of an earlier release; {@code integration-tests/releases/README.md} describes its files.
  *
  * @param folder the folder of the release, named after its version
  */
 record EarlierRelease(Path folder) {
 
-    private static final Path ALL = Path.of(System.getProperty("basedir", "."), "..", "releases");
+    private static final Path ALL = Path.of(System.getProperty("basedir", "."), "..", "integration-tests", "releases");
 
     /** Returns all recorded releases, the oldest first. */
     static List<EarlierRelease> all() throws IOException {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records the command line of a release. It runs only on request, as {@code releases/README.md} describes. */
+/** Records the command line of a release. It runs only on request, as {@code integration-tests/releases/README.md} describes. */
 class ReleaseRecorder {
 
     @TempDir

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The server as the files in {@code deploy} start it. */
+/** The server as the files in {@code dist/deploy} start it. */
 class DeployedServerIT {
 
     private static final Path PROJECT = Path.of(System.getProperty("basedir", "."))
@@ -97,7 +97,7 @@ class DeployedServerIT {
 
     @Test
     void theImageServesATreeOnItsVolume() throws Exception {
-        run("docker build --build-arg BASE=" + base() + " -t " + name + " -f deploy/Dockerfile .");
+        run("docker build --build-arg BASE=" + base() + " -t " + name + " -f dist/deploy/Dockerfile .");
         run("docker volume create --label " + RUN + " " + name);
         // With the restrictions of compose.yaml.
         String start = "docker run --label " + RUN + " --network none -v " + name + ":/var/lib/revtree"
@@ -130,7 +130,7 @@ class DeployedServerIT {
     /** Follows the steps at the top of the unit as root. A container has no systemd, so the test starts the server. */
     @Test
     void theStepsOfTheUnitInstallAServerThatKnowsItsToken() throws Exception {
-        List<String> unit = Files.readString(PROJECT.resolve("deploy/revtree.service"))
+        List<String> unit = Files.readString(PROJECT.resolve("dist/deploy/revtree.service"))
                 .replaceAll("\\\\\n#?", "")
                 .lines()
                 .toList();
@@ -165,7 +165,7 @@ class DeployedServerIT {
     void theUnitIsValid(@TempDir Path folder) throws Exception {
         Path verifier = Path.of("/usr/bin/systemd-analyze");
         assumeThat(verifier).exists();
-        String unit = Files.readString(PROJECT.resolve("deploy/revtree.service"))
+        String unit = Files.readString(PROJECT.resolve("dist/deploy/revtree.service"))
                 .replace("/usr/bin/java", System.getProperty("java.home") + "/bin/java");
         Path file = Files.writeString(folder.resolve("revtree.service"), unit);
 

@@ -1,4 +1,4 @@
-/** The files in {@code deploy}, with which operators run the server. */
+/** The files in {@code dist/deploy}, with which operators run the server. */
 @NullMarked
 package io.revtree.it.deploy;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ConsumersIT {
 
-    private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "..", "consumers");
+    private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "consumers");
     private static final int MINUTES = 15;
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */

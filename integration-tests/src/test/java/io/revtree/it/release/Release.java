@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 record Release(Path folder) {
 
-    private static final Path ALL = Path.of(System.getProperty("basedir", "."), "..", "releases")
+    private static final Path ALL = Path.of(System.getProperty("basedir", "."), "releases")
             .toAbsolutePath()
             .normalize();
 

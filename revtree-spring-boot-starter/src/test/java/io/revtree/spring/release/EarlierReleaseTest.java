@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that applications for earlier releases still work. */
 class EarlierReleaseTest {
 
-    static final Path RELEASES = Path.of(System.getProperty("basedir", "."), "..", "releases");
+    static final Path RELEASES = Path.of("../integration-tests/releases");
 
     /** Release 0.1 has no starter. */
     static List<Path> releases() throws IOException {

@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** Records the starter of a release. It runs only on request, as {@code releases/README.md} describes. */
+/** Records the starter of a release. It runs only on request, as {@code integration-tests/releases/README.md} describes. */
 class ReleaseRecorder {
 
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));

@@ -1,4 +1,4 @@
-/** Holds the starter to its earlier releases, whose files {@code releases/README.md} describes. */
+/** Holds the starter to its earlier releases, whose files {@code integration-tests/releases/README.md} describes. */
 @NullMarked
 package io.revtree.spring.release;
 

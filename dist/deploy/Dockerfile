@@ -1,0 +1,27 @@
+# Image of the command line and its server. The jar is built before, by the first call of ./revtree:
+#
+#   ./revtree --version
+#   docker build -t revtree -f dist/deploy/Dockerfile .
+#
+# The base has Java 17 or newer and bash. Nothing runs during the build, so that it makes images for other platforms too.
+ARG BASE=eclipse-temurin:25-jre
+FROM ${BASE}
+
+COPY config-cli/target/revtree.jar /opt/revtree/revtree.jar
+COPY dist/deploy/revtree /usr/bin/revtree
+COPY dist/deploy/ready /opt/revtree/ready
+COPY --chown=10001:10001 dist/deploy/home /var/lib/revtree
+
+USER 10001:10001
+WORKDIR /var/lib/revtree
+VOLUME /var/lib/revtree
+
+# With this folder for settings, the tokens are in /var/lib/revtree/tokens.
+ENV XDG_CONFIG_HOME=/var/lib \
+    REVTREE_AUTHOR=revtree \
+    REVTREE_STORE=rocksdb:/var/lib/revtree/store
+
+EXPOSE 7380
+HEALTHCHECK --start-period=60s CMD ["/opt/revtree/ready"]
+ENTRYPOINT ["/usr/bin/revtree"]
+CMD ["serve", "--listen", "0.0.0.0:7380", "--behind-proxy"]

@@ -1,0 +1,37 @@
+# The server with Redis. The tree is created once:
+#
+#   docker compose -f dist/deploy/compose.yaml run --rm -v "$PWD:/schema:ro" revtree \
+#       init --schema /schema/network.proto --root access.Network
+#   REVTREE_HOST=config.example docker compose -f dist/deploy/compose.yaml up -d      # with its public name
+#   docker compose -f dist/deploy/compose.yaml exec revtree revtree token ci --role write
+name: revtree
+
+services:
+  revtree:
+    image: ${REVTREE_IMAGE:-revtree}
+    command: [serve, --listen, "0.0.0.0:7380", --behind-proxy, --host, "${REVTREE_HOST:-revtree}", --retention, 30d]
+    environment:
+      REVTREE_STORE: redis://redis/revtree
+    ports:
+      - "127.0.0.1:7380:7380" # for the proxy with TLS
+    volumes:
+      - revtree:/var/lib/revtree
+    read_only: true
+    tmpfs: "/tmp:exec" # Java unpacks native libraries there
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    depends_on: [redis]
+    restart: unless-stopped
+    stop_grace_period: 45s
+
+  redis:
+    image: ${REDIS_IMAGE:-redis:8}
+    # No port is published, so only the service above reaches it. In protected mode, Redis would refuse that too.
+    command: [redis-server, --appendonly, "yes", --appendfsync, always, --maxmemory-policy, noeviction, --protected-mode, "no"]
+    volumes:
+      - redis:/data
+    restart: unless-stopped
+
+volumes:
+  revtree:
+  redis:
