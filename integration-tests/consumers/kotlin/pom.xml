@@ -14,6 +14,8 @@
 
   <properties>
     <version.kotlin>2.4.21</version.kotlin>
+    <!-- The daemon would outlive the build. -->
+    <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
 
   <dependencies>
