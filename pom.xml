@@ -927,13 +927,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Revtree beside yangtools, which no other module needs; benchmarks/yangtools/run builds it. -->
-      <id>yangtools</id>
-      <modules>
-        <module>benchmarks/yangtools</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- A release names the place of its sources. -->
       <id>release</id>
       <activation>

@@ -79,12 +79,6 @@
       <artifactId>jmh-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Measured beside Revtree. -->
-      <groupId>com.h2database</groupId>
-      <artifactId>h2-mvstore</artifactId>
-      <version>${version.h2}</version>
-    </dependency>
-    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>

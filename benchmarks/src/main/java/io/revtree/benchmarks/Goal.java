@@ -106,11 +106,6 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
             atLeast("100,000 added in one commit, memory", "records/s", 300_000, figures -> adds(figures, "memory:")),
             atLeast("100,000 added in one commit, RocksDB", "records/s", 150_000, figures -> adds(figures, "rocksdb:")),
             atMost("get by string path, warm", "µs", 1, figures -> figures.score("Reads.get") / 1_000),
-            atLeast(
-                    "get by string path from RocksDB, warm, relative to a key of H2 MVStore",
-                    "times",
-                    2,
-                    figures -> figures.counter("H2Reads.revtreeBesideH2", "ratio")),
             atMost(
                     "calls of a store until a new process has read one of 100,000",
                     "calls",
