@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs commands in this JVM, on a store in a temporary folder, and records their output. */
-final class CommandLineRun {
+public final class CommandLineRun {
 
     private static final String SMALL = """
             {"name": "small",
@@ -37,35 +37,35 @@ final class CommandLineRun {
     private Duration progressInterval = Duration.ofHours(1);
     private boolean interactive;
 
-    CommandLineRun(Path folder) {
+    public CommandLineRun(Path folder) {
         this.folder = folder;
         environment.put("REVTREE_STORE", "rocksdb:" + store());
         environment.put("REVTREE_AUTHOR", "tester");
     }
 
-    Path store() {
+    public Path store() {
         return folder.resolve("store");
     }
 
-    CommandLineRun with(String variable, String value) {
+    public CommandLineRun with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
     /** Makes long commands print every step of their progress. */
-    CommandLineRun withConstantProgress() {
+    public CommandLineRun withConstantProgress() {
         progressInterval = Duration.ZERO;
         return this;
     }
 
     /** Makes later commands print to a terminal, without a pager. */
-    CommandLineRun onTerminal() {
+    public CommandLineRun onTerminal() {
         interactive = true;
         return with("TERM", "xterm").with("PAGER", "cat");
     }
 
     /** Creates an empty tree with the example schema. */
-    CommandLineRun init() {
+    public CommandLineRun init() {
         try {
             Files.createDirectories(folder);
             Path schema = Files.write(folder.resolve("network.desc"), NETWORK);
@@ -78,13 +78,13 @@ final class CommandLineRun {
     }
 
     /** Creates a small tree with every type of node and container. */
-    CommandLineRun initSmall() {
+    public CommandLineRun initSmall() {
         init();
         run("import", file("small.json", SMALL).toString(), "-m", "small").succeeds();
         return this;
     }
 
-    Path file(String name, String content) {
+    public Path file(String name, String content) {
         try {
             Path file = folder.resolve(name);
             Files.createDirectories(file.getParent());
@@ -110,7 +110,7 @@ final class CommandLineRun {
         }
     }
 
-    static String resource(String name) {
+    public static String resource(String name) {
         try (InputStream stream = CommandLineRun.class.getResourceAsStream(name)) {
             assertThat(stream).as(name).isNotNull();
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
@@ -119,12 +119,12 @@ final class CommandLineRun {
         }
     }
 
-    Result run(String... args) {
+    public Result run(String... args) {
         return runWith("", args);
     }
 
     /** Runs a command with text on stdin. */
-    Result runWith(String stdin, String... args) {
+    public Result runWith(String stdin, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
@@ -142,16 +142,16 @@ final class CommandLineRun {
                 err.toString(StandardCharsets.UTF_8));
     }
 
-    record Result(String command, int code, String out, String err) {
+    public record Result(String command, int code, String out, String err) {
 
-        Result succeeds() {
+        public Result succeeds() {
             assertThat(code).as("%s: %s", command, err).isZero();
             assertThat(err).as(command).isEmpty();
             return this;
         }
 
         /** Checks the exit code, that stderr has one line with these parts, and that stdout is empty. */
-        void fails(int expectedCode, String... parts) {
+        public void fails(int expectedCode, String... parts) {
             assertThat(err).as(command).startsWith("revtree: ").endsWith("\n");
             List.of(parts).forEach(part -> assertThat(err).as(command).contains(part));
             assertThat(err.strip().lines()).as(command).hasSize(1);
@@ -160,32 +160,32 @@ final class CommandLineRun {
         }
 
         /** Checks that the command printed these conflicts alone, and was refused. */
-        void isConflict(String... lines) {
+        public void isConflict(String... lines) {
             assertThat(out.lines()).as(command).containsExactly(lines);
             assertThat(err).as(command).contains("nothing was committed");
             assertThat(code).as(command).isEqualTo(1);
         }
 
         /** Checks that the command succeeded with a note instead of results. */
-        void isNote(String text) {
+        public void isNote(String text) {
             assertThat(err).as(command).isEqualTo("revtree: " + text + "\n");
             assertThat(out).as(command).isEmpty();
             assertThat(code).as(command).isZero();
         }
 
-        void prints(String... lines) {
+        public void prints(String... lines) {
             succeeds();
             assertThat(out.lines()).as(command).containsExactly(lines);
         }
 
         /** Returns the id that a successful command printed for its commit. */
-        String commit() {
+        public String commit() {
             succeeds();
             assertThat(out).as(command).matches("[0-9a-f]{64}\n");
             return out.strip();
         }
 
-        List<String> lines() {
+        public List<String> lines() {
             succeeds();
             return out.lines().toList();
         }

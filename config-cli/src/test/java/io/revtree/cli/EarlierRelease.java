@@ -15,12 +15,12 @@ import java.util.zip.ZipInputStream;
  *
  * @param folder the folder of the release, named after its version
  */
-record EarlierRelease(Path folder) {
+public record EarlierRelease(Path folder) {
 
     private static final Path ALL = Path.of(System.getProperty("basedir", "."), "..", "integration-tests", "releases");
 
     /** Returns all recorded releases, the oldest first. */
-    static List<EarlierRelease> all() throws IOException {
+    public static List<EarlierRelease> all() throws IOException {
         try (Stream<Path> folders = Files.list(ALL)) {
             return folders.filter(Files::isDirectory)
                     .sorted()
@@ -29,12 +29,12 @@ record EarlierRelease(Path folder) {
         }
     }
 
-    static EarlierRelease of(String version) {
+    public static EarlierRelease of(String version) {
         return new EarlierRelease(ALL.resolve(version));
     }
 
     /** Returns a command line that works on a copy of the tree that the release saved. */
-    CommandLineRun onItsTree(Path temporary) {
+    public CommandLineRun onItsTree(Path temporary) {
         CommandLineRun revtree = new CommandLineRun(temporary);
         try (InputStream file = Files.newInputStream(folder.resolve("rocksdb.zip"));
                 ZipInputStream zip = new ZipInputStream(file)) {

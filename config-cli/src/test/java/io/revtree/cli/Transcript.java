@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The exit codes and the printed JSON of commands on a tree that a release saved. */
-final class Transcript {
+public final class Transcript {
 
     /** The commands, with spaces between their arguments. */
     static final List<String> COMMANDS = List.of(
@@ -38,7 +38,7 @@ final class Transcript {
     private Transcript() {}
 
     /** Runs one command, and returns an object with the command, its exit code and its printed JSON. */
-    static JsonObject run(CommandLineRun revtree, String command) {
+    public static JsonObject run(CommandLineRun revtree, String command) {
         CommandLineRun.Result result = revtree.run(command.split(" "));
         JsonArray printed = new JsonArray();
         if (command.startsWith("find ")) {
@@ -58,7 +58,7 @@ final class Transcript {
     }
 
     /** Returns whether new JSON is compatible: objects may have additional members, and everything else is equal. */
-    static boolean isKept(JsonElement before, JsonElement now) {
+    public static boolean isKept(JsonElement before, JsonElement now) {
         if (before.isJsonObject() && now.isJsonObject()) {
             JsonObject members = now.getAsJsonObject();
             return before.getAsJsonObject().entrySet().stream()
