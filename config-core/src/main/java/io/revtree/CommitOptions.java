@@ -1,24 +1,28 @@
 package io.revtree;
 
 import io.revtree.history.CommitInfo;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The author and the message for commits, both optional, and whether their edits are strict. {@link ConfigBranch#with} returns a branch whose commits have
- * them. Immutable.
+ * Options of commits: their author, their message, the change that they must make, and whether their edits are strict.
+ * {@link ConfigBranch#with} returns a branch whose commits have them. Immutable.
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD = new CommitOptions(null, null, false);
+    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null);
 
     private final @Nullable String author;
     private final @Nullable String message;
     private final boolean strict;
+    private final @Nullable ChangeId expected;
 
-    private CommitOptions(@Nullable String author, @Nullable String message, boolean strict) {
+    private CommitOptions(
+            @Nullable String author, @Nullable String message, boolean strict, @Nullable ChangeId expected) {
         this.strict = strict;
         this.author = author;
         this.message = message;
+        this.expected = expected;
     }
 
     /**
@@ -38,7 +42,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the name is too long
      */
     public CommitOptions author(String name) {
-        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict);
+        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict, expected);
     }
 
     /**
@@ -49,7 +53,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the text is too long
      */
     public CommitOptions message(String text) {
-        return new CommitOptions(author, CommitInfo.checkMessage(text), strict);
+        return new CommitOptions(author, CommitInfo.checkMessage(text), strict, expected);
     }
 
     /**
@@ -59,7 +63,32 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true);
+        return new CommitOptions(author, message, true, expected);
+    }
+
+    /**
+     * Returns these options with the only change that may land. A commit that would make another one, or none any more,
+     * throws {@link UnexpectedChangeException}. Commits of others to other nodes do not stop it.
+     *
+     * @param change the {@link ConfigPreview#changeId} of a preview
+     * @return the changed options
+     */
+    public CommitOptions expect(ChangeId change) {
+        return new CommitOptions(author, message, strict, Objects.requireNonNull(change, ChangeId.ABSENT));
+    }
+
+    @Nullable
+    ChangeId expected() {
+        return expected;
+    }
+
+    /** Returns the description of a new commit, with defaults for the author and the message. */
+    CommitInfo info(String defaultAuthor, String defaultMessage) {
+        return new CommitInfo(
+                TransactionId.random(),
+                authorOr(defaultAuthor),
+                message == null ? CommitInfo.checkMessage(defaultMessage) : message,
+                expected);
     }
 
     boolean isStrict() {
@@ -75,22 +104,20 @@ public final class CommitOptions {
         return message;
     }
 
-    String messageOr(String other) {
-        return message == null ? other : message;
-    }
-
     /** Returns these options, with those of others where these set nothing. */
     CommitOptions or(CommitOptions others) {
         return new CommitOptions(
                 author == null ? others.author : author,
                 message == null ? others.message : message,
-                strict || others.strict);
+                strict || others.strict,
+                expected == null ? others.expected : expected);
     }
 
     /** Returns what is set, for logs. */
     @Override
     public String toString() {
         return "author " + (author == null ? "unset" : "'" + author + "'") + ", message "
-                + (message == null ? "unset" : "'" + message + "'");
+                + (message == null ? "unset" : "'" + message + "'")
+                + (expected == null ? "" : ", expecting " + expected);
     }
 }

@@ -5,33 +5,22 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigProxy.ProxyRegistration;
 import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
-import io.revtree.commit.BranchMerge;
-import io.revtree.commit.BranchUpdate;
-import io.revtree.commit.CommitAttempt;
-import io.revtree.commit.HookedAttempt;
-import io.revtree.commit.PinnedMerge;
-import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.hooks.Worktree;
 import io.revtree.merge.ThreeWayMerge;
-import io.revtree.repository.CommitPatch;
 import io.revtree.repository.Repository;
-import io.revtree.repository.RestoreEdit;
 import io.revtree.schema.TreeSchema;
-import io.revtree.thread.Retries;
-import io.revtree.thread.SystemCalls;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.watch.BranchWatchers;
 import io.revtree.watch.FeedEvent;
 import io.revtree.watch.PatternHistory;
-import java.util.LinkedHashSet;
-import java.util.Objects;
-import java.util.Set;
+import io.revtree.write.BranchWriter;
+import io.revtree.write.PreparedMerge;
+import io.revtree.write.PreparedPatch;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,17 +34,18 @@ import org.jspecify.annotations.Nullable;
  * an edit applies to whatever the newest state is by then. Thread-safe.
  *
  * <p>Every edit can throw {@link ContentionException} if other writers won every attempt, and
- * {@link io.revtree.store.StoreUnavailableException}; nothing was committed then. After an
- * {@link UnknownCommitException} the edit may have been committed.
+ * {@link io.revtree.store.StoreUnavailableException}, and with {@link CommitCheck checks}
+ * {@link RuleViolationException}; nothing was committed then. After an {@link UnknownCommitException} the edit may have
+ * been committed.
  */
 public class ConfigBranch extends TreeEditor {
-
-    private static final int TRANSACT_TRIES_MAX = 40;
 
     private final Repository repository;
     private final Branch branch;
     private final BranchWatchers watches;
     private final CommitOptions options;
+    private final BranchWriter writer;
+    private final RetriedTransaction transactions;
 
     ConfigBranch(Repository repository, Branch branch, BranchWatchers watches) {
         this(repository, branch, watches, CommitOptions.standard());
@@ -71,6 +61,9 @@ public class ConfigBranch extends TreeEditor {
         this.branch = branch;
         this.watches = watches;
         this.options = options;
+        String author = repository.settings().author();
+        this.writer = new BranchWriter(repository, branch, message -> options.info(author, message));
+        this.transactions = new RetriedTransaction(repository, branch, options);
     }
 
     /**
@@ -163,10 +156,7 @@ public class ConfigBranch extends TreeEditor {
 
     /** Begins a transaction whose paths are relative to a node. */
     final ConfigTransaction begin(ConfigPath place) {
-        return begin(knownHead(), place);
-    }
-
-    private ConfigTransaction begin(BranchHead base, ConfigPath place) {
+        BranchHead base = knownHead();
         branch.hooks().refuseInBeforeHook();
         return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), place, options);
     }
@@ -223,50 +213,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public <R> R transact(Function<ConfigTransaction, R> edits) {
         checkOpen();
-        Worktree joined = branch.hooks().currentWorktree();
-        if (joined != null) {
-            return ConfigTransaction.within(joined, repository, branch, options.isStrict(), edits);
-        }
-        long began = SystemCalls.nanoTime();
-        long limit = repository.settings().commitTimeout().toNanos();
-        Retries retries = new Retries(TRANSACT_TRIES_MAX);
-        RuntimeException lost = null;
-        while ((lost == null || SystemCalls.nanoTime() - began < limit) && retries.next()) {
-            if (lost != null) {
-                branch.follow(); // the head known before the pause is outdated
-            }
-            BranchHead base = knownHead();
-            ConfigTransaction transaction = begin(base, ConfigPath.ROOT);
-            try (transaction) {
-                R result = edits.apply(transaction);
-                if (transaction.ended()) {
-                    return result;
-                }
-                try {
-                    transaction.commit();
-                    return result;
-                } catch (ContentionException | MergeConflictException e) {
-                    if (transaction.lacksContent()) {
-                        throw e; // to the catch clause below
-                    }
-                    lost = e;
-                }
-            } catch (RuntimeException e) {
-                if (!beganOutdated(transaction, base, e)) {
-                    throw e;
-                }
-                lost = e;
-            }
-        }
-        throw Objects.requireNonNull(lost);
-    }
-
-    /** Returns whether a transaction failed because it began on an outdated state, so that another try may succeed. */
-    private boolean beganOutdated(ConfigTransaction transaction, BranchHead base, RuntimeException fault) {
-        if (fault instanceof PrunedRevisionException) {
-            return newest() != base; // if the branch did not move, another revision than the base was pruned
-        }
-        return transaction.lacksContent() && transaction.isContentIn(newest().tree());
+        return transactions.run(edits);
     }
 
     /**
@@ -284,6 +231,58 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
+     * Prepares edits for a preview or a commit. {@link PreparedCommit#submit} runs them with the retries of
+     * {@link #transact}, and {@link PreparedCommit#preview} runs them once, on the newest state in the store. Neither
+     * can be called in a before hook.
+     *
+     * @param edits reads and edits the transaction, and does not commit it; may be called several times
+     * @return the edits, which have not run yet
+     */
+    public PreparedCommit prepare(Consumer<ConfigTransaction> edits) {
+        checkOpen();
+        return transactions.prepare(edits);
+    }
+
+    /**
+     * Prepares a {@link #merge(String, Function) merge} for a preview or a commit.
+     *
+     * @param revision a branch, a tag or a commit; the commit that it names now is merged, also if it moves later
+     * @param decide returns which side a conflict takes
+     * @return the merge, which has not run yet
+     * @throws RevisionNotFoundException if there is no such revision
+     */
+    public PreparedCommit prepareMerge(String revision, Function<Conflict, MergeChoice> decide) {
+        checkOpen();
+        return new PreparedMerge(writer, revision, decide);
+    }
+
+    /**
+     * Prepares a {@link #revert(String, Function) revert} for a preview or a commit.
+     *
+     * @param revision the commit to undo, which is looked up now
+     * @param decide returns which side a conflict takes
+     * @return the revert, which has not run yet
+     * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
+     */
+    public PreparedCommit prepareRevert(String revision, Function<Conflict, MergeChoice> decide) {
+        checkOpen();
+        return PreparedPatch.revert(writer, revision, decide);
+    }
+
+    /**
+     * Prepares a {@link #cherryPick(String, Function) cherry-pick} for a preview or a commit.
+     *
+     * @param revision the commit to apply, which is looked up now
+     * @param decide returns which side a conflict takes
+     * @return the cherry-pick, which has not run yet
+     * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
+     */
+    public PreparedCommit prepareCherryPick(String revision, Function<Conflict, MergeChoice> decide) {
+        checkOpen();
+        return PreparedPatch.cherryPick(writer, revision, decide);
+    }
+
+    /**
      * Replaces the schema that is stored with this branch by the schema of this root, as a commit of its own. Without
      * this call, the next commit stores it if it has more than the stored one; names alone do not replace a schema.
      *
@@ -292,7 +291,19 @@ public class ConfigBranch extends TreeEditor {
      * @throws SchemaMismatchException if the new schema contradicts the stored one or lacks something that it has
      */
     public Commit upgradeSchema(String message) {
-        return attempt(message, head -> new BranchUpdate.Upgrade(head.tree())).commit();
+        return prepareUpgradeSchema(message).submit().commit();
+    }
+
+    /**
+     * Prepares an {@link #upgradeSchema upgrade of the schema} for a preview or a commit. The preview lists no changes
+     * of nodes; its change id covers both schemas.
+     *
+     * @param message the message of the commit, at most 64 KiB of UTF-8
+     * @return the upgrade, which has not run yet
+     */
+    public PreparedCommit prepareUpgradeSchema(String message) {
+        checkOpen();
+        return writer.schemaUpgrade(message);
     }
 
     /**
@@ -359,20 +370,7 @@ public class ConfigBranch extends TreeEditor {
      * @throws ShiftedElementException if a position in the path may belong to another element by now
      */
     public Commit restore(String path, String revision) {
-        checkOpen();
-        ConfigPath place = absolute(path);
-        CommitObject from = repository.find(revision);
-        BranchHead head = knownHead();
-        return repository.reading(
-                from,
-                () -> commit(
-                        "restore " + place + " from " + revision,
-                        RestoreEdit.of(
-                                repository,
-                                place,
-                                from,
-                                head.commit(),
-                                head.tree().context())));
+        return writer.restore(absolute(path), revision);
     }
 
     /**
@@ -398,13 +396,12 @@ public class ConfigBranch extends TreeEditor {
      * @throws MergeConflictException if conflicts are left
      */
     public Commit revert(String revision, Function<Conflict, MergeChoice> decide) {
-        CommitObject reverted = repository().find(revision);
-        return apply(reverted, CommitPatch.of(repository, reverted).reversed(), "revert " + revision, decide);
+        return prepareRevert(revision, decide).submit().commit();
     }
 
     /**
-     * Returns the changes and the conflicts that {@link #revert(String)} would have now. Before hooks are called, and
-     * nothing is written.
+     * Returns the changes and the conflicts that {@link #revert(String)} would have now. Before hooks and checks are
+     * called, and nothing is written.
      *
      * @param revision the commit to undo
      * @return the changes against the newest state of the branch, and the conflicts
@@ -423,8 +420,7 @@ public class ConfigBranch extends TreeEditor {
      * @throws RejectedChangeException if a before hook refuses the change
      */
     public ConfigPreview previewRevert(String revision, Function<Conflict, MergeChoice> decide) {
-        CommitObject reverted = repository().find(revision);
-        return preview(reverted, CommitPatch.of(repository, reverted).reversed(), decide);
+        return prepareRevert(revision, decide).preview();
     }
 
     /**
@@ -451,13 +447,12 @@ public class ConfigBranch extends TreeEditor {
      * @throws MergeConflictException if conflicts are left
      */
     public Commit cherryPick(String revision, Function<Conflict, MergeChoice> decide) {
-        CommitObject picked = repository().find(revision);
-        return apply(picked, CommitPatch.of(repository, picked), picked.commit().message(), decide);
+        return prepareCherryPick(revision, decide).submit().commit();
     }
 
     /**
-     * Returns the changes and the conflicts that {@link #cherryPick(String)} would have now. Before hooks are called,
-     * and nothing is written.
+     * Returns the changes and the conflicts that {@link #cherryPick(String)} would have now. Before hooks and
+     * checks are called, and nothing is written.
      *
      * @param revision the commit to apply, from any branch
      * @return the changes against the newest state of the branch, and the conflicts
@@ -476,22 +471,7 @@ public class ConfigBranch extends TreeEditor {
      * @throws RejectedChangeException if a before hook refuses the change
      */
     public ConfigPreview previewCherryPick(String revision, Function<Conflict, MergeChoice> decide) {
-        CommitObject picked = repository().find(revision);
-        return preview(picked, CommitPatch.of(repository, picked), decide);
-    }
-
-    private Commit apply(
-            CommitObject source, CommitPatch patch, String message, Function<Conflict, MergeChoice> decide) {
-        Function<Conflict, MergeChoice> limited = limited(decide);
-        return repository.reading(
-                source,
-                () -> branch.hooks().callingFunctions(() -> commit(message, tree -> patch.applyTo(tree, limited))));
-    }
-
-    private ConfigPreview preview(CommitObject source, CommitPatch patch, Function<Conflict, MergeChoice> decide) {
-        return repository.reading(
-                source,
-                () -> preview(decide, choice -> head -> new BranchUpdate.Change(patch.applyTo(head.tree(), choice))));
+        return prepareCherryPick(revision, decide).preview();
     }
 
     /**
@@ -500,7 +480,7 @@ public class ConfigBranch extends TreeEditor {
      * <ul>
      *   <li>If the branch contains the revision already, nothing is done.
      *   <li>If the head of the branch is an ancestor of the revision along first parents, the branch is fast-forwarded,
-     *       without a new commit unless a before hook adds an edit.
+     *       without a new commit unless a before hook adds an edit or the root has {@link CommitCheck checks}.
      *   <li>Otherwise there is a new commit with two parents, the head of the branch first, and the message
      *       {@code merge FROM into INTO}.
      * </ul>
@@ -542,18 +522,12 @@ public class ConfigBranch extends TreeEditor {
      * @throws MergeConflictException if conflicts are left
      */
     public Commit merge(String from, Function<Conflict, MergeChoice> decide) {
-        CommitInfo cause = cause("merge " + from + " into " + name());
-        CommitObject source = repository().find(from);
-        try (PinnedMerge merge = new PinnedMerge(repository, branch, source, limited(decide))) {
-            return branch.hooks()
-                    .callingFunctions(() -> HookedAttempt.commit(branch, cause, merge.prepare(), null))
-                    .commit();
-        }
+        return prepareMerge(from, decide).submit().commit();
     }
 
     /**
-     * Returns the changes and the conflicts that {@link #merge(String)} would have now. Before hooks are called, and
-     * nothing is written.
+     * Returns the changes and the conflicts that {@link #merge(String)} would have now. Before hooks and checks are
+     * called, and nothing is written.
      *
      * @param from a branch, a tag or a commit
      * @return the changes against the newest state of the branch, and the conflicts
@@ -572,43 +546,7 @@ public class ConfigBranch extends TreeEditor {
      * @throws RejectedChangeException if a before hook refuses the change
      */
     public ConfigPreview previewMerge(String from, Function<Conflict, MergeChoice> decide) {
-        CommitObject source = repository().find(from);
-        repository.refs().checkKept(source);
-        return repository.reading(
-                source, () -> preview(decide, choice -> new BranchMerge(repository, branch, source, choice)));
-    }
-
-    /**
-     * Returns what a commit would change.
-     *
-     * @param attempts creates the attempt to commit, with the function that decides its conflicts
-     */
-    private ConfigPreview preview(
-            Function<Conflict, MergeChoice> decide, Function<Function<Conflict, MergeChoice>, CommitAttempt> attempts) {
-        branch.hooks().refuseInBeforeHook();
-        Function<Conflict, MergeChoice> limited = limited(decide);
-        Set<Conflict> left = new LinkedHashSet<>();
-        BranchHead head = newest();
-        BranchUpdate update = attempts.apply(conflict -> {
-                    MergeChoice choice = limited.apply(conflict);
-                    if (choice != MergeChoice.LEAVE) {
-                        return choice;
-                    }
-                    left.add(conflict);
-                    return MergeChoice.OURS;
-                })
-                .onto(head);
-        // With conflicts there would be no commit, which hooks could see.
-        Tree next = left.isEmpty()
-                ? HookedAttempt.preview(branch, head, update)
-                : update.tree().seal();
-        return new ConfigPreview(
-                new ConfigDiff(head.tree().in(next.context()), next).changes(), ThreeWayMerge.inPathOrder(left, next));
-    }
-
-    /** Returns a function of the user with the limits of one that a commit waits for. */
-    private Function<Conflict, MergeChoice> limited(Function<Conflict, MergeChoice> decide) {
-        return conflict -> branch.hooks().call(conflict.path(), () -> decide.apply(conflict));
+        return prepareMerge(from, decide).preview();
     }
 
     /**
@@ -688,27 +626,6 @@ public class ConfigBranch extends TreeEditor {
         return new Resync(new ConfigSnapshot(repository, state.commit(), state.tree()));
     }
 
-    final Commit commit(String message, UnaryOperator<Tree> edit) {
-        return change(message, edit).commit();
-    }
-
-    private CommitObject change(String message, UnaryOperator<Tree> edit) {
-        return attempt(message, head -> new BranchUpdate.Change(edit.apply(head.tree())));
-    }
-
-    private CommitObject attempt(String message, CommitAttempt attempt) {
-        checkOpen();
-        branch.hooks().refuseInBeforeHook();
-        return HookedAttempt.commit(branch, cause(message), attempt, null);
-    }
-
-    private CommitInfo cause(String message) {
-        return new CommitInfo(
-                TransactionId.random(),
-                options.authorOr(repository.settings().author()),
-                CommitInfo.checkMessage(options.messageOr(message)));
-    }
-
     /** Calls the function on the state that the commit is made on, so that it need not be tried again. */
     @Override
     Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strict) {
@@ -716,26 +633,12 @@ public class ConfigBranch extends TreeEditor {
         if (branch.hooks().currentWorktree() != null) {
             return super.compute(path, change, strict);
         }
-        AtomicReference<@Nullable Message> written = new AtomicReference<>();
-        Commit unused = branch.hooks()
-                .callingFunctions(() -> commit(new EditDescription("update", path).message(), tree -> {
-                    Message own = tree.read(path, 0);
-                    Message changed = branch.hooks().call(path.toString(), () -> change.apply(own));
-                    written.set(changed);
-                    return tree.update(path, changed, strict);
-                }));
-        return Objects.requireNonNull(written.get());
+        return writer.compute(new EditDescription("update", path).message(), path, change, strict);
     }
 
     @Override
     void make(EditDescription description, UnaryOperator<Tree> edit) {
-        checkOpen();
-        Worktree joined = branch.hooks().currentWorktree();
-        if (joined == null) {
-            var unused = change(description.message(), edit);
-        } else {
-            joined.editByHook(edit);
-        }
+        writer.edit(description::message, edit);
     }
 
     @Override

@@ -61,9 +61,7 @@ public final class ConfigDiff {
      * @return the changes, each with the node's own fields before and after
      */
     public List<ConfigChange> changes() {
-        List<ConfigChange> changes = new ArrayList<>();
-        forEach(changes::add);
-        return Collections.unmodifiableList(changes);
+        return Collections.unmodifiableList(TreeDiff.changes(from, to));
     }
 
     /**

@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -810,9 +811,23 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
-         * Limits the time of a hook call. The default is ten seconds. A commit fails if one of its before hooks takes
-         * longer. If an after hook takes longer, the hooks of later commits stop waiting for it, and the observer is
-         * called. It is also the longest time that closing waits for a running listener.
+         * Adds a check behind those that were added before. Every commit and every preview of the root passes all of
+         * them, on every branch, and so does the commit that creates the tree. A merge then always makes a commit, never
+         * a fast-forward. Commits of other roots do not pass them.
+         *
+         * @param check the check
+         * @return this builder
+         */
+        public Builder check(CommitCheck check) {
+            Objects.requireNonNull(check, "the check is null");
+            settings = settings.withCheck((commit, out) -> check.check(new ProposedCommit(commit), out));
+            return this;
+        }
+
+        /**
+         * Limits the time of a call of a hook or a check. The default is ten seconds. A commit fails if one of its
+         * before hooks or checks takes longer. If an after hook takes longer, the hooks of later commits stop waiting
+         * for it, and the observer is called. It is also the longest time that closing waits for a running listener.
          *
          * @param timeout a positive time, at most a year
          * @return this builder

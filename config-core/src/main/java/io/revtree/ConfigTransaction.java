@@ -19,6 +19,7 @@ import io.revtree.tree.Tree;
 import io.revtree.tree.TreeDiff;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every use after the end throws {@link ClosedTransactionException}. Not thread-safe.
  */
-public final class ConfigTransaction extends TreeEditor implements AutoCloseable {
+public final class ConfigTransaction extends TreeEditor implements PreparedCommit, AutoCloseable {
 
     private final Repository repository;
     private final Branch branch;
@@ -57,6 +58,15 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
 
     /** The message that the user gave; null for the summary of the edits. */
     private @Nullable String message;
+
+    /** The only change that may land; null for any. */
+    private @Nullable ChangeId expectedChange;
+
+    /** True if this transaction belongs to a preview, and must not be committed. */
+    private boolean forPreview;
+
+    /** The effect of the commit; null without one. */
+    private @Nullable CommitOutcome outcome;
 
     private final EditSummary summary = new EditSummary();
 
@@ -110,6 +120,7 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
                 options.isStrict());
         this.author = options.authorOr(author);
         this.message = options.message();
+        this.expectedChange = options.expected();
     }
 
     private ConfigTransaction(
@@ -181,6 +192,22 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     public ConfigTransaction author(String name) {
         base();
         author = CommitInfo.checkAuthor(name);
+        return this;
+    }
+
+    /**
+     * Lets the commit land only if it makes one certain change, as {@link CommitOptions#expect} does.
+     *
+     * @param change the {@link ConfigPreview#changeId} of a preview
+     * @return this transaction
+     * @throws RejectedChangeException if this transaction joins the commit of a before hook
+     */
+    public ConfigTransaction expect(ChangeId change) {
+        base();
+        if (joined) {
+            branch.hooks().refuseInBeforeHook();
+        }
+        expectedChange = Objects.requireNonNull(change, ChangeId.ABSENT);
         return this;
     }
 
@@ -267,11 +294,14 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
     }
 
     /**
-     * Returns the changes and the conflicts that a commit would have now. Nothing is written, and the transaction goes
-     * on.
+     * Returns the result that a commit would have now. Checks are called, and so are before hooks where merging gives
+     * another value than they saw. Nothing is written, and the transaction goes on.
      *
-     * @return the changes against the newest state of the branch, and the conflicts
+     * @return the changes against the newest state of the branch, the conflicts, the violations and the change id. If
+     *     a before hook of a root without checks refuses the merged value, the changes have no id
+     * @throws RejectedChangeException if a check fails, or a before hook of a root with checks refuses the merged value
      */
+    @Override
     public ConfigPreview preview() {
         Base began = base();
         if (joined) {
@@ -286,9 +316,19 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
             return ThreeWayMerge.of(began.tree(), head.tree(), edited, policy);
         });
         conflicts.addAll(merged.conflicts());
-        List<ConfigChange> changes = new ArrayList<>();
-        TreeDiff.between(head.tree(), merged.tree().seal(), change -> changes.add(change.toConfigChange()));
-        return new ConfigPreview(changes, ThreeWayMerge.inPathOrder(conflicts, edited));
+        Tree next = merged.tree().seal();
+        if (conflicts.isEmpty()) {
+            try {
+                return HookedAttempt.preview(
+                        branch, info(), head, new BranchUpdate.Change(next), began.seenUntil(edited));
+            } catch (RejectedChangeException veto) {
+                if (!repository.checks().isEmpty()) {
+                    throw veto;
+                }
+                // Programs without checks rely on the veto coming from the commit alone.
+            }
+        }
+        return new ConfigPreview(TreeDiff.changes(head.tree(), next), ThreeWayMerge.inPathOrder(conflicts, edited));
     }
 
     /**
@@ -337,21 +377,36 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
      * @return the new commit, or the head if nothing changes
      * @throws MergeConflictException if others changed the same place differently, or a place that {@link #require}
      *     names
+     * @throws RuleViolationException if checks report violations
+     * @throws UnexpectedChangeException if another change was {@link #expect expected}
      * @throws ContentionException if other writers won every attempt; nothing was committed
      * @throws UnknownCommitException if the store gave no answer; the commit may have been made
      * @throws PrunedRevisionException if the state that the transaction began with was pruned and collected meanwhile,
      *     and is needed for the merge; nothing was committed
      */
     public Commit commit() {
+        return submit().commit();
+    }
+
+    /**
+     * Commits the edits and ends the transaction as {@link #commit} does.
+     *
+     * @return the effect on the branch
+     */
+    @Override
+    public CommitOutcome submit() {
         Base began = base();
         branch.hooks().refuseInBeforeHook();
+        repository.checks().refuseInCheck();
+        if (forPreview) {
+            throw new IllegalStateException("these edits run for a preview, and cannot commit; leave that to submit()");
+        }
         Tree edited = tree();
         end();
         repository.checkOpen();
         // A few edits are sealed later, on the head that they are committed to: if it has moved, sealing them here is
         // wasted.
         Tree made = edited.isLight() && branch.hooks().isIdle() ? edited : edited.seal();
-        CommitInfo cause = new CommitInfo(worktree.id(), author, message == null ? summary.message() : message);
         CommitAttempt attempt = new CommitAttempt() {
             @Override
             public BranchUpdate onto(BranchHead head) {
@@ -363,8 +418,28 @@ public final class ConfigTransaction extends TreeEditor implements AutoCloseable
                 return began.commit();
             }
         };
-        return HookedAttempt.commit(branch, cause, attempt, () -> began.seenUntil(made.seal()))
-                .commit();
+        outcome = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.seal()))
+                .outcome();
+        return outcome;
+    }
+
+    private CommitInfo info() {
+        return new CommitInfo(worktree.id(), author, message == null ? summary.message() : message, expectedChange);
+    }
+
+    /** Makes this a transaction that cannot be committed. */
+    ConfigTransaction forPreview() {
+        forPreview = true;
+        return this;
+    }
+
+    /** Returns the effect of this transaction, which has ended. A cancelled one leaves the known head as it is. */
+    CommitOutcome outcome() {
+        if (outcome != null) {
+            return outcome;
+        }
+        Commit head = branch.head().commit().commit();
+        return new CommitOutcome(CommitOutcome.Kind.UNCHANGED, head, head.id());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {

@@ -28,7 +28,7 @@ public enum FaultKind {
     /** Others changed the same place, or have it for themselves: read again and decide. */
     CONFLICT,
 
-    /** A hook or a READ_ONLY field forbids the change. */
+    /** A hook, a check or a READ_ONLY field forbids the change. */
     REFUSED,
 
     /** The revision existed and was pruned. */
@@ -104,10 +104,13 @@ public enum FaultKind {
         if (fault instanceof MergeConflictException
                 || fault instanceof NoCommonAncestorException
                 || fault instanceof ShiftedElementException
+                || fault instanceof UnexpectedChangeException
                 || fault instanceof ExclusiveProxyException) {
             return CONFLICT;
         }
-        if (fault instanceof RejectedChangeException || fault instanceof ReadOnlyFieldException) {
+        if (fault instanceof RejectedChangeException
+                || fault instanceof RuleViolationException
+                || fault instanceof ReadOnlyFieldException) {
             return REFUSED;
         }
         if (fault instanceof LimitExceededException) {

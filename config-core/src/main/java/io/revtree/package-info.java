@@ -4,6 +4,7 @@
  * <p>Start with {@link io.revtree.ConfigRoot}: it opens a tree and is its main branch. A
  * {@link io.revtree.ConfigTransaction} groups edits into one commit, a {@link io.revtree.ConfigSnapshot} is the tree at
  * one commit, a {@link io.revtree.ConfigProxy} is a subtree, and a {@link io.revtree.ConfigListener} hears of changes.
+ * A {@link io.revtree.CommitCheck} can refuse any commit.
  *
  * <p>All exceptions are unchecked. A caller can handle them as follows:
  *
@@ -14,10 +15,11 @@
  *       {@link io.revtree.DuplicateKeyException}, {@link io.revtree.KeyChangeException},
  *       {@link io.revtree.ReadOnlyFieldException}, {@link io.revtree.LimitExceededException},
  *       {@link io.revtree.RevisionNotFoundException}, {@link io.revtree.PrunedRevisionException},
- *       {@link io.revtree.ClosedTransactionException}, {@link io.revtree.ExclusiveProxyException}.
+ *       {@link io.revtree.ClosedTransactionException}, {@link io.revtree.ExclusiveProxyException},
+ *       {@link io.revtree.RuleViolationException}.
  *   <li><b>Read the newest state and decide again:</b> {@link io.revtree.MergeConflictException},
  *       {@link io.revtree.RejectedChangeException}, {@link io.revtree.NoCommonAncestorException},
- *       {@link io.revtree.ShiftedElementException}.
+ *       {@link io.revtree.ShiftedElementException}, {@link io.revtree.UnexpectedChangeException}.
  *   <li><b>Try again:</b> {@link io.revtree.ContentionException}, {@link io.revtree.CommitWithdrawnException},
  *       {@link io.revtree.CollectionInterruptedException}, {@link io.revtree.store.StoreUnavailableException}.
  *   <li><b>Find out what happened:</b> {@link io.revtree.UnknownCommitException}; ask

@@ -29,15 +29,18 @@ class PackageOrderTest {
             "io.revtree.merge",
             "io.revtree.hooks",
             "io.revtree.history",
+            "io.revtree.gate",
             "io.revtree.refs",
             "io.revtree.repository",
             "io.revtree.commit",
+            "io.revtree.write",
             "io.revtree.gc",
             "io.revtree.watch",
             "io.revtree.verify",
             "front door");
 
     private static final Set<String> FRONT_DOOR = Set.of(
+            "CommitCheck",
             "CommitOptions",
             "ConfigBranch",
             "ConfigDiff",
@@ -50,7 +53,9 @@ class PackageOrderTest {
             "ConfigTransaction",
             "ConflictChoices",
             "JsonPatch",
+            "ProposedCommit",
             "Resync",
+            "RetriedTransaction",
             "Schema",
             "ScheduledPruning",
             "Skipped",

@@ -1,7 +1,9 @@
 package io.revtree.commit;
 
+import io.revtree.ConfigPreview;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.gate.Checks;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.hooks.Hooks;
@@ -25,8 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *
  * <ol>
  *   <li><b>Draft</b> ({@link Drafter}). The committing thread builds the new tree and commit on the newest known head, or on the drafts
- *       of the threads before it; {@link GroupCommit} schedules them. If the content is that of the head, or the
- *       attempt refuses the head, the draft does not move the branch. That outcome is final once the draft's base is
+ *       of the threads before it; {@link GroupCommit} schedules them. Every draft passes the gate here. If the content is that of the head, or the
+ *       attempt or the gate refuses it, the draft does not move the branch. That outcome is final once the draft's base is
  *       confirmed as the head in the store.
  *   <li><b>Publish</b> ({@link Publisher}). One of the threads, the leader, publishes the waiting drafts as one batch. The publish writes
  *       every object that is not found at the same place in the base, even if an earlier request wrote it already, and
@@ -53,6 +55,7 @@ public final class Branch {
     private final Publisher publisher;
     private final CommitReports reports;
     private final Hooks hooks;
+    private final Checks checks;
     private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
 
     /**
@@ -66,11 +69,12 @@ public final class Branch {
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
         this.headReader = new HeadReader(repository, name);
-        this.drafter = new Drafter(repository, this::head);
+        this.drafter = new Drafter(repository, name, this::head, this::limited);
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
         this.publisher = new Publisher(repository, name, headReader, groupCommit, listeners);
         this.reports = new CommitReports(name, repository.settings().observer());
+        this.checks = repository.checks();
         this.hooks = new Hooks(
                 repository.settings().hookTimeout(), repository.settings().observer(), this::limited);
     }
@@ -83,6 +87,11 @@ public final class Branch {
     /** Returns the hooks that this process registered on the branch. */
     public Hooks hooks() {
         return hooks;
+    }
+
+    /** Returns whether commits have checks to pass. */
+    boolean hasChecks() {
+        return !checks.isEmpty();
     }
 
     /** Returns the newest head that this process knows, without asking the store. */
@@ -167,9 +176,10 @@ public final class Branch {
      *
      * @param info the author, the message and the transaction of the commit
      * @param attempt makes the change; it runs again on each newer head
-     * @return the commit that landed, or that of the head when nothing changes
+     * @return the draft that landed, which does not move the branch when nothing changes
      */
-    public CommitObject commit(CommitInfo info, CommitAttempt attempt) {
+    public Draft commit(CommitInfo info, CommitAttempt attempt) {
+        checks.refuseInCheck();
         PendingCommit pending = groupCommit.enter(info, attempt);
         try {
             while (true) {
@@ -196,6 +206,11 @@ public final class Branch {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Returns the result that an update of a head would have at the gate. Nothing is written. */
+    ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
+        return drafter.preview(head, info, update);
     }
 
     /** Builds the draft of a commit and passes it to the queue. */

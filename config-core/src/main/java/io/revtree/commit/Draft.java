@@ -1,5 +1,7 @@
 package io.revtree.commit;
 
+import io.revtree.CommitId;
+import io.revtree.CommitOutcome;
 import io.revtree.object.ObjectBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param forward whether the draft is a fast-forward to an existing commit
  * @param refusal the exception with which the attempt refuses the base; null if it does not
  */
-record Draft(
+public record Draft(
         BranchHead base,
         BranchHead next,
         ObjectBatch batch,
@@ -30,5 +32,14 @@ record Draft(
     /** Returns whether the draft moves the branch. */
     boolean moves() {
         return next != base;
+    }
+
+    /** Returns the effect that the draft had on the branch, once it has landed. */
+    public CommitOutcome outcome() {
+        CommitOutcome.Kind moved = forward ? CommitOutcome.Kind.FAST_FORWARDED : CommitOutcome.Kind.COMMITTED;
+        return new CommitOutcome(
+                moves() ? moved : CommitOutcome.Kind.UNCHANGED,
+                next.commit().commit(),
+                new CommitId(base.commit().id()));
     }
 }

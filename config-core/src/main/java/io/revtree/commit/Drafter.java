@@ -1,8 +1,12 @@
 package io.revtree.commit;
 
+import io.revtree.ConfigPreview;
+import io.revtree.gate.Candidate;
+import io.revtree.gate.Gate;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.SkipChain;
+import io.revtree.hooks.TimeLimit;
 import io.revtree.object.ObjectBatch;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
@@ -13,24 +17,43 @@ import io.revtree.tree.Tree;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Builds drafts: the tree, the objects and the commit that a {@link CommitAttempt} makes of a head. Thread-safe. */
+/**
+ * Builds drafts: the tree, the objects and the commit that a {@link CommitAttempt} makes of a head. Every draft and
+ * every preview passes the {@link Gate} here. Thread-safe.
+ */
 final class Drafter {
 
     /** Maximum number of attempts when the store does not answer. A commit does not wait for an outage to end. */
     static final int UNAVAILABLE_MAX = 6;
 
     private final Repository repository;
+    private final String branch;
     private final Supplier<BranchHead> landed;
+    private final Gate gate;
 
-    /** @param landed returns the newest head that is known to be in the store */
-    Drafter(Repository repository, Supplier<BranchHead> landed) {
-        this.landed = landed;
+    /**
+     * The state that an update gives the branch.
+     *
+     * @param tree sealed, with the types for the schema
+     * @param moves false if it is the state of the head, and no commit is needed
+     */
+    private record Settled(Tree tree, BlobId schema, boolean moves) {}
+
+    /**
+     * @param landed returns the newest head that is known to be in the store
+     * @param timeLimit runs checks within a commit
+     */
+    Drafter(Repository repository, String branch, Supplier<BranchHead> landed, TimeLimit timeLimit) {
         this.repository = repository;
+        this.branch = branch;
+        this.landed = landed;
+        this.gate = repository.newGate(timeLimit, () -> landed.get().tree());
     }
 
     /**
-     * Builds the draft of a commit on a head. If the attempt refuses the head, the draft says so: a refusal is only
+     * Builds the draft of a commit on a head. If the attempt or the gate refuses, the draft says so: a refusal is only
      * final once the drafts below it have landed, so it is queued like a commit.
      *
      * @throws StoreUnavailableException if the store did not answer in several tries
@@ -38,7 +61,8 @@ final class Drafter {
     Draft draft(BranchHead base, PendingCommit pending) {
         Retries retries = new Retries(UNAVAILABLE_MAX);
         StoreUnavailableException unavailable = null;
-        while (retries.next()) {
+        // A commit has a fault already if its user code waited so long for the store that others went ahead.
+        while (pending.fault() == null && retries.next()) {
             try {
                 return draft(base, pending.info, pending.attempt.onto(base));
             } catch (StoreUnavailableException e) {
@@ -50,30 +74,76 @@ final class Drafter {
         throw Objects.requireNonNull(unavailable);
     }
 
-    private Draft draft(BranchHead base, CommitInfo info, BranchUpdate update) {
-        if (update instanceof BranchUpdate.FastForward forward) {
-            return fastForward(base, forward);
+    /** Returns the result that an update of a head would have at the gate. */
+    ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
+        return gate.preview(candidate(base, info, settle(base, allowed(wanted))));
+    }
+
+    private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
+        BranchUpdate update = allowed(wanted);
+        Settled next = settle(base, update);
+        if (!gate.isOpenTo(info)) {
+            gate.pass(candidate(base, info, next));
         }
-        // Settle the bytes and hashes of the tree. If its id is that of the base, there is nothing to commit.
-        CommitObject merged = update instanceof BranchUpdate.Merge merge ? merge.merged() : null;
-        Tree tree = update.tree().seal();
-        CommitObject parent = base.commit();
-        BlobId upgraded = update instanceof BranchUpdate.Upgrade
-                ? repository.schemas().upgraded(parent.schema())
-                : parent.schema();
-        if (merged == null && tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
+        if (!next.moves()) {
             return Draft.unchanged(base);
         }
+        return update instanceof BranchUpdate.FastForward forward
+                ? fastForward(base, forward)
+                : commit(base, info, next, update instanceof BranchUpdate.Merge merge ? merge.merged() : null);
+    }
+
+    /** Makes a merge of a fast-forward if there are checks: listeners would get each unchecked commit on its way. */
+    private BranchUpdate allowed(BranchUpdate update) {
+        return update instanceof BranchUpdate.FastForward
+                        && !repository.checks().isEmpty()
+                ? update.with(update.tree())
+                : update;
+    }
+
+    /** Settles the bytes and hashes of the tree, and the schema that goes with it. */
+    private Settled settle(BranchHead base, BranchUpdate update) {
+        CommitObject parent = base.commit();
+        if (update instanceof BranchUpdate.FastForward forward) {
+            return new Settled(
+                    forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()));
+        }
+        Tree tree = update.tree().seal();
+        BlobId schema;
+        if (update instanceof BranchUpdate.Merge merge) {
+            schema = Objects.requireNonNullElseGet(
+                    merge.schema(),
+                    () -> repository.schemas().next(merge.merged().schema()));
+        } else {
+            BlobId upgraded = update instanceof BranchUpdate.Upgrade
+                    ? repository.schemas().upgraded(parent.schema())
+                    : parent.schema();
+            if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
+                return new Settled(base.tree(), upgraded, false);
+            }
+            schema = repository.schemas().next(upgraded);
+        }
+        return new Settled(
+                schema.equals(parent.schema())
+                        ? tree
+                        : tree.in(repository.context(schema), landed.get().tree()),
+                schema,
+                true);
+    }
+
+    private Candidate candidate(BranchHead base, CommitInfo info, Settled next) {
+        Tree before = base.tree().in(next.tree().context(), landed.get().tree());
+        return new Candidate(branch, info, before, next.tree(), base.commit().schema(), next.schema(), next.moves());
+    }
+
+    /** @param merged the second parent; null for none */
+    private Draft commit(BranchHead base, CommitInfo info, Settled next, @Nullable CommitObject merged) {
         // Collect the schema if it is a new one, and the objects that the base does not have.
+        CommitObject parent = base.commit();
+        Tree tree = next.tree();
         ObjectBatch batch = repository.newBatch();
-        BlobId schema = update instanceof BranchUpdate.Merge merge
-                ? Objects.requireNonNullElseGet(
-                        merge.schema(),
-                        () -> repository.schemas().next(merge.merged().schema()))
-                : repository.schemas().next(upgraded);
-        if (!schema.equals(parent.schema())) {
-            repository.schemas().collect(schema, batch);
-            tree = tree.in(repository.context(schema), landed.get().tree());
+        if (!next.schema().equals(parent.schema())) {
+            repository.schemas().collect(next.schema(), batch);
         }
         boolean isSameContext = base.tree().context() == tree.context();
         tree.collectNew(isSameContext ? base.tree() : landed.get().tree().in(tree.context()), batch);
@@ -82,7 +152,7 @@ final class Drafter {
         SkipChain skipTarget = base.skipChain().targetOfChild(repository.commits());
         CommitObject commit = CommitObject.write(
                 tree.id(),
-                schema,
+                next.schema(),
                 merged == null ? List.of(parent.id()) : List.of(parent.id(), merged.id()),
                 parent.sequence() + 1,
                 merged == null ? time : Math.max(time, merged.time() + 1),
@@ -95,11 +165,8 @@ final class Drafter {
                 base, new BranchHead(head.value(), head, commit, tree, skipTarget.nearer(commit)), batch, false, null);
     }
 
-    private Draft fastForward(BranchHead base, BranchUpdate.FastForward forward) {
+    private static Draft fastForward(BranchHead base, BranchUpdate.FastForward forward) {
         CommitObject to = forward.to();
-        if (to.id().equals(base.commit().id())) {
-            return Draft.unchanged(base);
-        }
         HeadRef head = base.ref().at(to);
         BranchHead next = new BranchHead(head.value(), head, to, forward.tree(), SkipChain.of(to));
         return new Draft(base, next, new ObjectBatch(), true, null);

@@ -303,7 +303,7 @@ final class GroupCommit {
                     if (draft.refusal() != null) {
                         pending.fail(draft.refusal());
                     } else {
-                        pending.complete(draft.next().commit());
+                        pending.complete(draft);
                     }
                 }
             }

@@ -1,6 +1,6 @@
 package io.revtree.commit;
 
-import io.revtree.TransactionId;
+import io.revtree.ConfigPreview;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.hooks.AfterHookRun;
@@ -33,15 +33,17 @@ public final class HookedAttempt implements CommitAttempt {
      * Commits to a branch as {@link Branch#commit} does, with its hooks.
      *
      * @param shown supplies what the before hooks have seen of the change already; null for nothing
-     * @return the commit that landed, or that of the head when nothing changes
+     * @return the draft that landed
      * @throws io.revtree.RejectedChangeException if a hook vetoes the change, or if this is called in a before hook of
      *     the branch
      */
-    public static CommitObject commit(
+    public static Draft commit(
             Branch branch, CommitInfo info, CommitAttempt attempt, @Nullable Supplier<SeenChanges> shown) {
         Hooks hooks = branch.hooks();
         if (hooks.isIdle()) {
-            return branch.commit(info, attempt);
+            return branch.hasChecks()
+                    ? hooks.callingFunctions(() -> branch.commit(info, attempt))
+                    : branch.commit(info, attempt);
         }
         hooks.refuseInBeforeHook();
         BeforeHookRun beforeHooks = hooks.beforeHookRun(info.transaction(), shown == null ? null : shown.get());
@@ -54,23 +56,26 @@ public final class HookedAttempt implements CommitAttempt {
     }
 
     /**
-     * Returns the tree that a commit of an update would have, with the edits of before hooks. Nothing is written.
+     * Returns the result that a commit of an update would have, with the edits of before hooks. Nothing is written.
      *
      * @param head the head that the update was made for
-     * @throws io.revtree.RejectedChangeException if a hook vetoes the change
+     * @param shown the changes that the before hooks have seen already; null for none
+     * @throws io.revtree.RejectedChangeException if a hook vetoes the change, or a check fails
      */
-    public static Tree preview(Branch branch, BranchHead head, BranchUpdate update) {
-        return branch.hooks()
-                .beforeHookRun(TransactionId.random(), null)
-                .onto(branch.treeOf(head, update.tree().context()), update.tree())
-                .seal();
+    public static ConfigPreview preview(
+            Branch branch, CommitInfo info, BranchHead head, BranchUpdate update, @Nullable SeenChanges shown) {
+        BeforeHookRun beforeHooks = branch.hooks().beforeHookRun(info.transaction(), shown);
+        return branch.preview(head, info, withHooks(branch, beforeHooks, head, update));
+    }
+
+    private static BranchUpdate withHooks(Branch branch, BeforeHookRun hooks, BranchHead head, BranchUpdate update) {
+        Tree edited = hooks.onto(branch.treeOf(head, update.tree().context()), update.tree());
+        return edited == update.tree() ? update : update.with(edited);
     }
 
     @Override
     public BranchUpdate onto(BranchHead head) {
-        BranchUpdate update = attempt.onto(head);
-        Tree edited = beforeHooks.onto(branch.treeOf(head, update.tree().context()), update.tree());
-        return edited == update.tree() ? update : update.with(edited);
+        return withHooks(branch, beforeHooks, head, attempt.onto(head));
     }
 
     @Override

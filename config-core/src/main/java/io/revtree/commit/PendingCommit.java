@@ -1,7 +1,6 @@
 package io.revtree.commit;
 
 import io.revtree.history.CommitInfo;
-import io.revtree.history.CommitObject;
 import io.revtree.thread.SystemCalls;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Comparator;
@@ -72,8 +71,8 @@ final class PendingCommit {
     /** Deadline of the user code that the thread runs while drafting; 0 when it runs none. */
     long userCodeDeadlineNanos;
 
-    /** The outcome, when DONE: a commit or an exception. */
-    private @Nullable CommitObject result;
+    /** The outcome, when DONE: the draft that landed, or an exception. */
+    private @Nullable Draft result;
 
     private @Nullable Throwable fault;
 
@@ -102,9 +101,9 @@ final class PendingCommit {
         SystemCalls.unpark(thread);
     }
 
-    /** Ends with a commit: the new one, or that of the head when nothing changed. */
-    void complete(CommitObject commit) {
-        result = commit;
+    /** Ends with a draft that has landed, or that changes nothing on a confirmed head. */
+    void complete(Draft landed) {
+        result = landed;
         state = State.DONE;
     }
 
@@ -120,8 +119,8 @@ final class PendingCommit {
         return fault;
     }
 
-    /** Returns the commit, or throws the exception, that the commit ended with. */
-    CommitObject outcome() {
+    /** Returns the draft, or throws the exception, that the commit ended with. */
+    Draft outcome() {
         if (fault instanceof RuntimeException unchecked) {
             throw unchecked;
         }

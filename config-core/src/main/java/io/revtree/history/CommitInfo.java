@@ -1,17 +1,29 @@
 package io.revtree.history;
 
+import io.revtree.ChangeId;
 import io.revtree.LimitExceededException;
 import io.revtree.TransactionId;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Transaction, author and message of a commit.
+ * Transaction, author and message of a commit, and the change that it must make.
  *
  * @param transaction the id of the transaction that makes the commit
  * @param author who makes it
  * @param message why it is made; may be empty
+ * @param expected the id of the only change that it may make, which is not stored; null for any change
  */
-public record CommitInfo(TransactionId transaction, String author, String message) {
+public record CommitInfo(
+        TransactionId transaction,
+        String author,
+        String message,
+        @Nullable ChangeId expected) {
+
+    /** Describes a commit that may make any change. */
+    public CommitInfo(TransactionId transaction, String author, String message) {
+        this(transaction, author, message, null);
+    }
 
     /**
      * Checks the length of an author.

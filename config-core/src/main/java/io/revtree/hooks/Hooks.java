@@ -329,10 +329,10 @@ public final class Hooks {
     }
 
     /**
-     * Returns whether a hook failed because the tree was unreadable, which is not a veto. An unknown outcome does not
+     * Returns whether a hook or a check failed because the tree was unreadable, which is not a veto. An unknown outcome does not
      * count: it belongs to another commit, and the caller would take it for that of its own.
      */
-    private static boolean isFaultOfStorage(RuntimeException fault) {
+    public static boolean isFaultOfStorage(RuntimeException fault) {
         return fault instanceof CorruptObjectException
                 || fault instanceof PrunedRevisionException
                 || (fault instanceof StoreException && !(fault instanceof UnknownOutcomeException));

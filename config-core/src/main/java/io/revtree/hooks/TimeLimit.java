@@ -1,9 +1,10 @@
 package io.revtree.hooks;
 
+import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 
 /**
- * Limits the time in which a before hook can hold up other commits. The hook runs in the thread that commits; if it
+ * Limits the time in which a before hook or a check can hold up other commits. It runs in the thread that commits; if it
  * takes longer, the other commits overtake this one, which then fails.
  */
 @FunctionalInterface
@@ -16,4 +17,11 @@ public interface TimeLimit {
      * @return whether the code ended within the limit
      */
     boolean limited(Duration limit, Runnable code);
+
+    /** Runs code for which no other commit waits, and returns whether it ended within the limit. */
+    static boolean alone(Duration limit, Runnable code) {
+        long began = SystemCalls.nanoTime();
+        code.run();
+        return SystemCalls.nanoTime() - began < limit.toNanos();
+    }
 }

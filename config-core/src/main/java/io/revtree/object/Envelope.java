@@ -57,19 +57,20 @@ public final class Envelope {
         return SHA_256.get().of(stored, UNHASHED, stored.length - UNHASHED);
     }
 
+    /** Returns a new SHA-256 digest. */
+    public static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no SHA-256, which every Java must have", e);
+        }
+    }
+
     /** A digest with a buffer for the hash; each thread has one. */
     private static final class Sha256 {
 
-        private final MessageDigest digest;
+        private final MessageDigest digest = newDigest();
         private final byte[] hash = new byte[BlobId.BYTES];
-
-        Sha256() {
-            try {
-                digest = MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java has no SHA-256, which every Java must have", e);
-            }
-        }
 
         BlobId of(byte[] bytes, int from, int length) {
             digest.update(bytes, from, length);

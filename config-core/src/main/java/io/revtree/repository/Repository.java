@@ -6,10 +6,13 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.gate.Checks;
+import io.revtree.gate.Gate;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.history.HistoryCuts;
 import io.revtree.history.PruneRetry;
+import io.revtree.hooks.TimeLimit;
 import io.revtree.object.Envelope;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectReader;
@@ -57,6 +60,8 @@ public final class Repository {
     private final Commits commits;
     private final Schemas schemas;
     private final RefLifecycle refs;
+    private final Checks checks;
+    private final String storeId;
     private final boolean compress;
     private final byte @Nullable [] openedHead;
     private volatile boolean closed;
@@ -89,6 +94,8 @@ public final class Repository {
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, this::now);
+        this.checks = new Checks(settings.checks(), settings.hookTimeout());
+        this.storeId = meta.storeId();
         this.compress = meta.compress();
         this.openedHead = openedHead;
     }
@@ -342,6 +349,21 @@ public final class Repository {
         if (closed) {
             throw new IllegalStateException("the root is closed; open another one");
         }
+    }
+
+    /** Returns the checks of all branches. */
+    public Checks checks() {
+        return checks;
+    }
+
+    /**
+     * Creates the gate of a branch.
+     *
+     * @param timeLimit runs checks within a commit
+     * @param stored returns the newest tree of the branch that is in the store
+     */
+    public Gate newGate(TimeLimit timeLimit, Supplier<Tree> stored) {
+        return new Gate(checks, timeLimit, storeId, contexts::linked, stored);
     }
 
     public Commits commits() {

@@ -2,13 +2,16 @@ package io.revtree.repository;
 
 import io.revtree.ConfigObserver;
 import io.revtree.MergePolicy;
+import io.revtree.gate.Check;
 import io.revtree.history.CommitInfo;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.refs.RefName;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param mergePolicy how to merge different changes of one node if its type does not say
  * @param clock the source of commit times
  * @param commitTimeout how long a commit may wait for others before it is withdrawn
- * @param hookTimeout how long a hook may take
+ * @param hookTimeout how long a hook or a check may take
  * @param pollInterval the time between two reads of a watched branch
  * @param follow whether open branches are followed even if nobody watches them
  * @param executor runs the calls of listeners; null for threads of the root
  * @param observer the observers of the root
+ * @param checks the checks of every commit, in order
  * @param rules where chunks end; only for a new tree
  * @param compress whether new objects are compressed; only for a new tree
  */
@@ -42,6 +46,7 @@ public record Settings(
         boolean follow,
         @Nullable Executor executor,
         ObserverList observer,
+        List<Check> checks,
         ChunkRules rules,
         boolean compress) {
 
@@ -66,6 +71,7 @@ public record Settings(
                 false,
                 null,
                 ObserverList.EMPTY,
+                List.of(),
                 ChunkRules.DEFAULT,
                 false);
     }
@@ -129,6 +135,12 @@ public record Settings(
         return with(copy -> copy.observer = copy.observer.with(another));
     }
 
+    /** Returns these settings with one more check, behind the others. */
+    public Settings withCheck(Check another) {
+        return with(copy ->
+                copy.checks = Stream.concat(checks.stream(), Stream.of(another)).toList());
+    }
+
     public Settings withRules(ChunkRules other) {
         return with(copy -> copy.rules = other);
     }
@@ -159,6 +171,7 @@ public record Settings(
         private boolean follow;
         private @Nullable Executor executor;
         private ObserverList observer;
+        private List<Check> checks;
         private ChunkRules rules;
         private boolean compress;
 
@@ -175,6 +188,7 @@ public record Settings(
             follow = from.follow;
             executor = from.executor;
             observer = from.observer;
+            checks = from.checks;
             rules = from.rules;
             compress = from.compress;
         }
@@ -193,6 +207,7 @@ public record Settings(
                     follow,
                     executor,
                     observer,
+                    checks,
                     rules,
                     compress);
         }

@@ -25,7 +25,12 @@ final class TreeContexts {
 
     /** Returns the context for commits that link a schema. */
     TreeContext of(BlobId schema) {
-        if (!first.followsSchemas() || schemas.isProgram(schema)) {
+        return first.followsSchemas() ? linked(schema) : first;
+    }
+
+    /** Returns the context with the types of a schema that commits link, also if the program has its own. */
+    TreeContext linked(BlobId schema) {
+        if (schemas.isProgram(schema)) {
             return first;
         }
         return bySchema.computeIfAbsent(schemas.read(schema), linked -> first.withRoot(linked.root()));

@@ -5,9 +5,12 @@ import io.revtree.ContentionException;
 import io.revtree.NoTreeException;
 import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
+import io.revtree.gate.Candidate;
+import io.revtree.gate.Checks;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.PruneRetry;
+import io.revtree.hooks.TimeLimit;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
@@ -212,6 +215,11 @@ public final class TreeOpener {
                 Tree.of(new TreeContext(schema.root(), reader, rules), initial).seal();
         tree.collectNew(null, batch);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
+        new Checks(settings.checks(), settings.hookTimeout())
+                .of(
+                        new Candidate(settings.branch(), info, tree.emptied(), tree, null, schemaId, true),
+                        TimeLimit::alone)
+                .refuseAny();
         long now = CommitObject.micros(settings.clock().instant());
         CommitObject commit = CommitObject.write(tree.id(), schemaId, List.of(), 0, now, info, null, batch);
         return new StoreMeta(

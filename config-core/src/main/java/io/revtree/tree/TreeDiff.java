@@ -1,6 +1,7 @@
 package io.revtree.tree;
 
 import io.revtree.ChangeKind;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.prolly.Difference;
@@ -8,8 +9,10 @@ import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -29,6 +32,13 @@ public final class TreeDiff {
         NodeType older = from.context().rootType();
         NodeType newer = to.context().rootType();
         return older == newer || newer.covers(older) || !older.covers(newer) ? to.context() : from.context();
+    }
+
+    /** Returns every change from one tree to the other, with the own fields of the nodes. */
+    public static List<ConfigChange> changes(Tree from, Tree to) {
+        List<ConfigChange> changes = new ArrayList<>();
+        between(from, to, change -> changes.add(change.toConfigChange()));
+        return changes;
     }
 
     /** Passes every change from one tree to the other to {@code changes}. */

@@ -62,7 +62,9 @@ class BranchMergeTest {
     }
 
     private static CommitObject add(Branch branch, String id) {
-        return branch.commit(info("add " + id), add(id, new CountDownLatch(1)));
+        return branch.commit(info("add " + id), add(id, new CountDownLatch(1)))
+                .next()
+                .commit();
     }
 
     @Test
@@ -104,15 +106,19 @@ class BranchMergeTest {
             await(publishing);
             CountDownLatch secondStarted = new CountDownLatch(1);
             Future<CommitObject> second =
-                    threads.submit(() -> main.commit(info("add second"), add("second", secondStarted)));
+                    threads.submit(() -> main.commit(info("add second"), add("second", secondStarted))
+                            .next()
+                            .commit());
             await(secondStarted);
             CountDownLatch merged = new CountDownLatch(1);
             PinnedMerge merge = new PinnedMerge(repository, main, from, ThreeWayMerge.UNDECIDED).prepare();
             Future<CommitObject> third = threads.submit(() -> main.commit(info("merge"), head -> {
-                BranchUpdate next = merge.onto(head);
-                merged.countDown();
-                return next;
-            }));
+                        BranchUpdate next = merge.onto(head);
+                        merged.countDown();
+                        return next;
+                    })
+                    .next()
+                    .commit());
             await(merged);
             release.countDown();
 

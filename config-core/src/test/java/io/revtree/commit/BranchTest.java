@@ -68,7 +68,7 @@ class BranchTest {
     }
 
     private static CommitObject commit(Branch branch, String id) {
-        return branch.commit(info(), head -> add(head, id));
+        return branch.commit(info(), head -> add(head, id)).next().commit();
     }
 
     @SuppressWarnings("unchecked")

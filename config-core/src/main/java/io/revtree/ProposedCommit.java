@@ -1,0 +1,102 @@
+package io.revtree;
+
+import io.revtree.gate.Candidate;
+import io.revtree.tree.Tree;
+
+/**
+ * A commit that has not landed, as a {@link CommitCheck} sees it. Its states have the stored values, without those of
+ * read hooks. Thread-safe.
+ */
+public final class ProposedCommit {
+
+    private final Candidate candidate;
+
+    ProposedCommit(Candidate candidate) {
+        this.candidate = candidate;
+    }
+
+    /**
+     * Returns the branch that gets the commit.
+     *
+     * @return the name of the branch
+     */
+    public String branch() {
+        return candidate.branch();
+    }
+
+    /**
+     * Returns the author of the commit.
+     *
+     * @return the author
+     */
+    public String author() {
+        return candidate.info().author();
+    }
+
+    /**
+     * Returns the message of the commit.
+     *
+     * @return the message, which may be empty
+     */
+    public String message() {
+        return candidate.info().message();
+    }
+
+    /**
+     * Returns whether the commit creates the tree.
+     *
+     * @return true if it has no parent; {@link #before} is then a root in which nothing is set
+     */
+    public boolean isFirst() {
+        return candidate.schemaBefore() == null;
+    }
+
+    /**
+     * Returns the state on which the commit would land. It may be newer than the state that reads of the branch show.
+     *
+     * @return the whole tree before the commit
+     */
+    public ConfigView before() {
+        return new State(candidate.before());
+    }
+
+    /**
+     * Returns the state that the branch would have.
+     *
+     * @return the whole tree after the commit
+     */
+    public ConfigView after() {
+        return new State(candidate.after());
+    }
+
+    /**
+     * Returns the differences between the two states. {@link ConfigDiff#changes(String)} finds those of a pattern at a
+     * cost that follows the change.
+     *
+     * @return the differences; none for a commit that only changes the schema, or a merge that brings nothing new
+     */
+    public ConfigDiff diff() {
+        return new ConfigDiff(candidate.before(), candidate.after());
+    }
+
+    /** Returns the branch, the author and the message, for logs. */
+    @Override
+    public String toString() {
+        return "commit to " + branch() + " by " + author() + ": " + message();
+    }
+
+    /** View of a tree that may not be in the store. */
+    private static final class State extends AbstractConfigView {
+
+        private final Tree tree;
+
+        State(Tree tree) {
+            this.tree = tree;
+        }
+
+        @Override
+        Tree tree() {
+            return tree;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.revtree;
+
+import io.revtree.commit.Branch;
+import io.revtree.commit.BranchHead;
+import io.revtree.hooks.Worktree;
+import io.revtree.repository.Repository;
+import io.revtree.thread.Retries;
+import io.revtree.thread.SystemCalls;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Runs edits in a transaction, and again on the newest state, with backoff, while others conflict. Thread-safe. */
+final class RetriedTransaction {
+
+    private static final int TRIES_MAX = 40;
+
+    private final Repository repository;
+    private final Branch branch;
+    private final CommitOptions options;
+
+    RetriedTransaction(Repository repository, Branch branch, CommitOptions options) {
+        this.repository = repository;
+        this.branch = branch;
+        this.options = options;
+    }
+
+    /** Runs and commits edits as {@link ConfigBranch#transact} describes. */
+    <R> R run(Function<ConfigTransaction, R> edits) {
+        Worktree joined = branch.hooks().currentWorktree();
+        if (joined == null) {
+            return retry(edits);
+        }
+        repository.checks().refuseInCheck();
+        return ConfigTransaction.within(joined, repository, branch, options.isStrict(), edits);
+    }
+
+    /** Returns edits as {@link ConfigBranch#prepare} describes. */
+    PreparedCommit prepare(Consumer<ConfigTransaction> edits) {
+        return new PreparedCommit() {
+            @Override
+            public ConfigPreview preview() {
+                try (ConfigTransaction transaction = begin(newest()).forPreview()) {
+                    edits.accept(transaction);
+                    return transaction.ended() ? prepare(nothing -> {}).preview() : transaction.preview();
+                }
+            }
+
+            @Override
+            public CommitOutcome submit() {
+                return retry(transaction -> {
+                            edits.accept(transaction);
+                            return transaction;
+                        })
+                        .outcome();
+            }
+        };
+    }
+
+    private <R> R retry(Function<ConfigTransaction, R> edits) {
+        long began = SystemCalls.nanoTime();
+        long limit = repository.settings().commitTimeout().toNanos();
+        Retries retries = new Retries(TRIES_MAX);
+        RuntimeException lost = null;
+        while ((lost == null || SystemCalls.nanoTime() - began < limit) && retries.next()) {
+            if (lost != null) {
+                branch.follow(); // the head known before the pause is outdated
+            }
+            // The expected change may come from a preview in another process, which knew a newer head.
+            BranchHead base = options.expected() == null ? branch.head() : newest();
+            ConfigTransaction transaction = begin(base);
+            try (transaction) {
+                R result = edits.apply(transaction);
+                if (transaction.ended()) {
+                    return result;
+                }
+                try {
+                    transaction.commit();
+                    return result;
+                } catch (ContentionException | MergeConflictException e) {
+                    if (transaction.lacksContent()) {
+                        throw e; // to the catch clause below
+                    }
+                    lost = e;
+                }
+            } catch (RuntimeException e) {
+                if (!beganOutdated(transaction, base, e)) {
+                    throw e;
+                }
+                lost = e;
+            }
+        }
+        throw Objects.requireNonNull(lost);
+    }
+
+    /** Returns whether a transaction failed because it began on an outdated state, so that another try may succeed. */
+    private boolean beganOutdated(ConfigTransaction transaction, BranchHead base, RuntimeException fault) {
+        if (fault instanceof PrunedRevisionException) {
+            return newest() != base; // if the branch did not move, another revision than the base was pruned
+        }
+        return transaction.lacksContent() && transaction.isContentIn(newest().tree());
+    }
+
+    private ConfigTransaction begin(BranchHead base) {
+        repository.checkOpen();
+        branch.hooks().refuseInBeforeHook();
+        return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), ConfigPath.ROOT, options);
+    }
+
+    private BranchHead newest() {
+        repository.checkOpen();
+        return branch.refresh();
+    }
+}

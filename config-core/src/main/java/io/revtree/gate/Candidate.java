@@ -1,0 +1,26 @@
+package io.revtree.gate;
+
+import io.revtree.history.CommitInfo;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Tree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A commit at the gate, exactly as it would land. Both trees are sealed, have one context, and may not be in the store.
+ *
+ * @param branch the name of the branch
+ * @param info the author, the message and the expected change
+ * @param before the tree of the head; an empty one for the first commit
+ * @param after the tree that the branch would have
+ * @param schemaBefore the schema that the head links; null for the first commit
+ * @param schemaAfter the schema that the commit would link
+ * @param moves false if the branch would stay where it is
+ */
+public record Candidate(
+        String branch,
+        CommitInfo info,
+        Tree before,
+        Tree after,
+        @Nullable BlobId schemaBefore,
+        BlobId schemaAfter,
+        boolean moves) {}

@@ -1,0 +1,88 @@
+package io.revtree.gate;
+
+import io.revtree.ChangeId;
+import io.revtree.ConfigPreview;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.history.CommitInfo;
+import io.revtree.hooks.TimeLimit;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
+import io.revtree.tree.TreeDiff;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The gate of one branch: it lets a commit pass if it makes the expected change and no check objects. Thread-safe. */
+public final class Gate {
+
+    private final Checks checks;
+    private final TimeLimit timeLimit;
+    private final String storeId;
+    private final Function<BlobId, TreeContext> linked;
+    private final Supplier<Tree> stored;
+
+    /**
+     * @param timeLimit runs checks within a commit
+     * @param storeId the id in the ref {@code meta}
+     * @param linked returns the types of a schema that commits link, whatever the program's schema is
+     * @param stored returns the newest tree of the branch that is in the store
+     */
+    public Gate(
+            Checks checks,
+            TimeLimit timeLimit,
+            String storeId,
+            Function<BlobId, TreeContext> linked,
+            Supplier<Tree> stored) {
+        this.checks = checks;
+        this.timeLimit = timeLimit;
+        this.storeId = storeId;
+        this.linked = linked;
+        this.stored = stored;
+    }
+
+    /** Returns whether a commit has nothing to pass, so that it need not become a {@link Candidate}. */
+    public boolean isOpenTo(CommitInfo info) {
+        return checks.isEmpty() && info.expected() == null;
+    }
+
+    /**
+     * Returns if a commit may land.
+     *
+     * @throws UnexpectedChangeException if it makes another change than the expected one
+     * @throws io.revtree.RuleViolationException if checks report violations
+     * @throws io.revtree.RejectedChangeException if a check throws or takes too long
+     */
+    public void pass(Candidate commit) {
+        ChangeId expected = commit.info().expected();
+        if (expected != null && !expected.equals(changeId(commit))) {
+            throw new UnexpectedChangeException(expected, preview(commit));
+        }
+        checks.of(commit, timeLimit).refuseAny();
+    }
+
+    /**
+     * Returns the changes, the violations and the change id of a commit.
+     *
+     * @throws io.revtree.RejectedChangeException if a check throws or takes too long
+     */
+    public ConfigPreview preview(Candidate commit) {
+        Findings findings = checks.of(commit, timeLimit);
+        return new ConfigPreview(
+                TreeDiff.changes(commit.before(), commit.after()),
+                List.of(),
+                findings.listed(),
+                findings.count(),
+                changeId(commit));
+    }
+
+    /** Hashes by the linked schema: the program's may have other names, or lack children that a merge changes. */
+    private ChangeId changeId(Candidate commit) {
+        TreeContext types = linked.apply(commit.schemaAfter());
+        return ChangeHash.of(
+                storeId,
+                commit,
+                commit.before().in(types, stored.get()),
+                commit.after().in(types, stored.get()));
+    }
+}

@@ -1,0 +1,116 @@
+package io.revtree.write;
+
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigPreview;
+import io.revtree.PreparedCommit;
+import io.revtree.commit.Branch;
+import io.revtree.commit.BranchHead;
+import io.revtree.commit.BranchUpdate;
+import io.revtree.commit.CommitAttempt;
+import io.revtree.commit.Draft;
+import io.revtree.commit.HookedAttempt;
+import io.revtree.history.CommitInfo;
+import io.revtree.history.CommitObject;
+import io.revtree.hooks.Worktree;
+import io.revtree.repository.Repository;
+import io.revtree.repository.RestoreEdit;
+import io.revtree.tree.Tree;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writer of commits that are made anew on each head, so that they never conflict with other writers. Thread-safe.
+ *
+ * @param repository the open tree
+ * @param branch the branch to commit to
+ * @param infos returns the transaction, author, message and expected change of a new commit, given its default message
+ */
+public record BranchWriter(Repository repository, Branch branch, Function<String, CommitInfo> infos) {
+
+    /** Commits an edit. In a before hook of the branch, the edit joins the commit that the hook was called for. */
+    public void edit(Supplier<String> message, UnaryOperator<Tree> edit) {
+        checkWritable();
+        Worktree joined = branch.hooks().currentWorktree();
+        if (joined == null) {
+            Draft unused = change(message.get(), edit);
+        } else {
+            joined.editByHook(edit);
+        }
+    }
+
+    /**
+     * Replaces the own fields of a node by a function's result. The function gets those of the head that the commit is
+     * made on.
+     *
+     * @return the new fields
+     */
+    public Message compute(String message, ConfigPath path, UnaryOperator<Message> function, boolean strict) {
+        AtomicReference<Message> written = new AtomicReference<>();
+        Draft unused = branch.hooks()
+                .callingFunctions(() -> change(message, tree -> {
+                    Message own = tree.read(path, 0);
+                    Message changed = branch.hooks().call(path.toString(), () -> function.apply(own));
+                    written.set(changed);
+                    return tree.update(path, changed, strict);
+                }));
+        return Objects.requireNonNull(written.get());
+    }
+
+    /** Restores a node or a container to an earlier revision, and returns the head after that. */
+    public Commit restore(ConfigPath path, String revision) {
+        repository.checkOpen();
+        CommitObject from = repository.find(revision);
+        BranchHead head = branch.head();
+        return repository.reading(from, () -> {
+            UnaryOperator<Tree> edit = RestoreEdit.of(
+                    repository, path, from, head.commit(), head.tree().context());
+            return change("restore " + path + " from " + revision, edit)
+                    .outcome()
+                    .commit();
+        });
+    }
+
+    /** Prepares to replace the stored schema by that of the program. */
+    public PreparedCommit schemaUpgrade(String message) {
+        CommitAttempt upgrade = head -> new BranchUpdate.Upgrade(head.tree());
+        return new PreparedCommit() {
+            @Override
+            public ConfigPreview preview() {
+                checkMayCommit();
+                BranchHead head = branch.refresh();
+                return HookedAttempt.preview(branch, infos.apply(message), head, upgrade.onto(head), null);
+            }
+
+            @Override
+            public CommitOutcome submit() {
+                return commit(message, upgrade).outcome();
+            }
+        };
+    }
+
+    private Draft change(String message, UnaryOperator<Tree> edit) {
+        return commit(message, head -> new BranchUpdate.Change(edit.apply(head.tree())));
+    }
+
+    Draft commit(String message, CommitAttempt attempt) {
+        checkMayCommit();
+        return HookedAttempt.commit(branch, infos.apply(message), attempt, null);
+    }
+
+    /** Throws if the root is closed, or if this thread runs code of the user that a commit waits for. */
+    void checkMayCommit() {
+        checkWritable();
+        branch.hooks().refuseInBeforeHook();
+    }
+
+    private void checkWritable() {
+        repository.checkOpen();
+        repository.checks().refuseInCheck();
+    }
+}

@@ -1,0 +1,51 @@
+package io.revtree.write;
+
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigPreview;
+import io.revtree.Conflict;
+import io.revtree.MergeChoice;
+import io.revtree.PreparedCommit;
+import io.revtree.commit.BranchMerge;
+import io.revtree.commit.PinnedMerge;
+import io.revtree.history.CommitObject;
+import io.revtree.repository.Repository;
+import java.util.function.Function;
+
+/** The merge of one commit into a branch. Thread-safe if the function that decides conflicts is. */
+public final class PreparedMerge implements PreparedCommit {
+
+    private final BranchWriter writer;
+    private final Repository repository;
+    private final CommitObject source;
+    private final String message;
+    private final ConflictDecider decider;
+
+    /** @throws io.revtree.RevisionNotFoundException if there is no such revision */
+    public PreparedMerge(BranchWriter writer, String revision, Function<Conflict, MergeChoice> decide) {
+        this.writer = writer;
+        this.repository = writer.repository();
+        this.source = repository.find(revision);
+        this.message = "merge " + revision + " into " + writer.branch().name();
+        this.decider = new ConflictDecider(writer, decide);
+    }
+
+    @Override
+    public ConfigPreview preview() {
+        writer.checkMayCommit();
+        repository.refs().checkKept(source);
+        return repository.reading(
+                source,
+                () -> decider.preview(message, decide -> new BranchMerge(repository, writer.branch(), source, decide)));
+    }
+
+    @Override
+    public CommitOutcome submit() {
+        writer.checkMayCommit();
+        try (PinnedMerge merge = new PinnedMerge(repository, writer.branch(), source, decider)) {
+            return writer.branch()
+                    .hooks()
+                    .callingFunctions(() -> writer.commit(message, merge.prepare()))
+                    .outcome();
+        }
+    }
+}
