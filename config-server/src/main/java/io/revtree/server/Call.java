@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,12 @@ final class Call {
     String path() {
         String path = request.getHttpURI().getPath();
         return path == null ? "/" : path;
+    }
+
+    /** Returns the name or the revision behind a place in the path, decoded; empty if there is none. */
+    String nameBelow(String place) {
+        String rest = path().substring(place.length());
+        return rest.isEmpty() ? "" : URLDecoder.decode(rest.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** Returns a URL of this server, which begins with a slash, as the client must write it. */

@@ -29,13 +29,12 @@ final class CommitsResource {
         String rest = call.path().substring(PREFIX.length());
         if (rest.isEmpty()) {
             if (!call.method().equals("POST")) {
-                throw HttpApi.notAllowed(call, "POST");
+                throw HttpFault.notAllowed(call.method(), "POST");
             }
             return commit(call);
         }
-        HttpApi.allowReads(call);
         call.parameters().refuseOthers();
-        Commit commit = tree.root().at(Routes.name(call, PREFIX)).commit();
+        Commit commit = tree.root().at(call.nameBelow(PREFIX)).commit();
         FirstChanges changes = changes(commit);
         if (changes == null) {
             return Reply.json(out -> TreeJson.commit(out, commit));

@@ -28,7 +28,6 @@ final class HistoryResource {
 
     /** Answers {@code GET /v1/log?path=&at=&limit=&changes=}: commits, newest first. */
     Reply log(Call call) {
-        HttpApi.allowReads(call);
         int shown = call.parameters().number("changes", 0, 0, CHANGES_MAX);
         CommitPage page = history.log(call);
         String path = call.parameters().text("path");
@@ -63,7 +62,6 @@ final class HistoryResource {
 
     /** Answers {@code GET /v1/diff?from=&to=&path=&merge_base=&json_patch=}. */
     Reply diff(Call call) {
-        HttpApi.allowReads(call);
         String path = call.parameters().text("path");
         boolean isJsonPatch = call.parameters().flag("json_patch");
         Comparison comparison = history.compare(call);
@@ -96,7 +94,6 @@ final class HistoryResource {
 
     /** Answers {@code GET /v1/blame?path=&at=&first_parent=}: for each field, the commit that set it. */
     Reply blame(Call call) {
-        HttpApi.allowReads(call);
         SortedMap<String, Commit> fields = history.blame(call);
         return Reply.json(out -> {
             out.beginObject();
@@ -115,7 +112,6 @@ final class HistoryResource {
      * {@code where} is a field and its value, as in {@code vlan=7}.
      */
     Reply find(Call call) {
-        HttpApi.allowReads(call);
         FoundPage page = history.find(call);
         TreeJson json = tree.json();
         return Reply.json(out -> {

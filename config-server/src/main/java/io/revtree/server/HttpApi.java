@@ -1,15 +1,12 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
-import io.revtree.TransactionId;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.server.Handler;
@@ -44,17 +41,6 @@ final class HttpApi extends Handler.Abstract {
     /** Health checks need no login, so they have a budget of their own and cannot use up that of the others. */
     private static final long PROBE_HEAP_BYTES = 16 << 20;
 
-    private static final String TRANSACTIONS = "/v1/transactions";
-
-    /** Routes that are answered before a login, or with a stream. */
-    private static final List<String> OTHERS = List.of(
-            "/livez",
-            "/readyz",
-            LoginResource.CODE_PATH,
-            LoginResource.TOKEN_PATH,
-            WatchResource.PATH,
-            StoreResource.PREFIX + "/*");
-
     /** Header of requests by the server's own page, which other sites cannot send. */
     private static final String PAGE_HEADER = "Revtree-Page";
 
@@ -68,8 +54,6 @@ final class HttpApi extends Handler.Abstract {
     private final BodyCosts costs;
     private final Routes routes;
     private final Readiness readiness;
-    private final WatchResource watches;
-    private final StoreResource store;
     private final GrpcApi grpc;
     private final RequestLimit reads = limit(READS_MAX);
     private final RequestLimit writes = limit(WRITES_MAX);
@@ -96,40 +80,14 @@ final class HttpApi extends Handler.Abstract {
         this.budget = budget;
         this.costs = new BodyCosts(tree.root(), budget.workBytesMax());
         this.readiness = new Readiness(tree.root());
-        this.watches = watches;
-        this.store = store;
         this.metrics = metrics;
         Committer committer = new Committer(tree);
-        this.routes = routes(tree, committer, metrics);
+        this.routes = new Routes(tree, committer, login, watches, store, metrics);
         this.grpc = new GrpcApi(costs, new GrpcTree(tree, committer, watches), new GrpcReflection(tree), longReplies);
     }
 
     private RequestLimit limit(int runningMax) {
         return new RequestLimit(runningMax, WAIT_MILLIS_MAX, this::getServer);
-    }
-
-    /** Returns the table of all routes. */
-    static Routes routes(ServedTree tree, Committer committer, @Nullable ServerMetrics metrics) {
-        HistoryResource history = new HistoryResource(tree);
-        MergeResource merges = new MergeResource(tree, committer);
-        Routes routes = new Routes(OTHERS)
-                .add("/v1/caller", call -> caller(tree, call))
-                .add(OpenApi.PATH, OpenApi::reply)
-                .add(TreeUrl.PREFIX + "/*", new TreeResource(tree, committer)::reply)
-                .add(CommitsResource.PREFIX + "/*", new CommitsResource(tree, committer)::reply)
-                .add(RefsResource.TAGS + "/*", RefsResource.tags(tree.root())::reply)
-                .add(RefsResource.BRANCHES + "/*", RefsResource.branches(tree.root())::reply)
-                .add("/v1/schema", new SchemaResource(tree)::reply)
-                .add("/v1/log", history::log)
-                .add("/v1/diff", history::diff)
-                .add("/v1/blame", history::blame)
-                .add("/v1/find", history::find)
-                .add("/v1/merge", call -> merges.reply(call, "merge"))
-                .add("/v1/revert", call -> merges.reply(call, "revert"))
-                .add("/v1/cherry-pick", call -> merges.reply(call, "cherry-pick"))
-                .add("/v1/restore", call -> merges.reply(call, "restore"))
-                .add(TRANSACTIONS + "/*", call -> transaction(tree, call));
-        return metrics == null ? routes : routes.add(ServerMetrics.PATH, metrics::reply);
     }
 
     /** Returns whether a path begins like one that the server answers. */
@@ -189,11 +147,7 @@ final class HttpApi extends Handler.Abstract {
             request.setAttribute(CALLER, caller.name());
             boolean isGrpc = GrpcReply.isFor(request);
             Call call = new Call(request, caller, isGrpc ? GrpcApi.limit(path, caller, bodyLimit) : bodyLimit, memory);
-            if (path.equals(LoginResource.TOKEN_PATH)) {
-                send(login.reply(call, response), request, response, callback);
-                return true;
-            }
-            call.require(isGrpc || READS.contains(call.method()) ? Role.READ : Role.WRITE);
+            call.require(isGrpc ? Role.READ : routes.find(call.method(), path).role());
             Runnable work = () -> answer(call, path, response, callback);
             Consumer<HttpFault> refuse = fault -> fail(fault, request, response, callback);
             if (Routes.isAt(path, StoreResource.PREFIX)) {
@@ -216,12 +170,14 @@ final class HttpApi extends Handler.Abstract {
         try {
             if (GrpcReply.isFor(call.request())) {
                 grpc.answer(call, response, callback);
-            } else if (path.equals(WatchResource.PATH)) {
-                watches.open(call, response, callback);
-            } else if (Routes.isAt(path, StoreResource.PREFIX)) {
-                store.answer(call, response, callback);
             } else {
-                send(reply(call, path), call.request(), response, callback);
+                call.reserve(costs.ofJson(call));
+                Answer answer = routes.find(call.method(), path).handler().apply(call);
+                if (answer instanceof Reply reply) {
+                    send(reply, call.request(), response, callback);
+                } else {
+                    ((Answer.Direct) answer).send(response, callback);
+                }
             }
         } catch (Throwable e) { // whatever it is, the client gets an answer, and the next request its turn
             fail(e, call.request(), response, callback);
@@ -265,51 +221,6 @@ final class HttpApi extends Handler.Abstract {
                 401,
                 FaultKind.REFUSED,
                 "say who you are: Authorization: Bearer TOKEN, with a token that revtree token has made");
-    }
-
-    private Reply reply(Call call, String path) {
-        Function<Call, Reply> resource = routes.resource(path);
-        if (resource == null) {
-            throw new HttpFault(404, FaultKind.NOT_FOUND, "there is nothing at " + path + "; see docs/server.md");
-        }
-        call.reserve(costs.ofJson(call));
-        return resource.apply(call);
-    }
-
-    /** Answers who sends the request, what the caller may do, and which branch the tree is. */
-    private static Reply caller(ServedTree tree, Call call) {
-        allowReads(call);
-        call.parameters().refuseOthers();
-        return Reply.json(out -> out.beginObject()
-                .name("name")
-                .value(call.caller().name())
-                .name("role")
-                .value(call.caller().role().name().toLowerCase(Locale.ROOT))
-                .name("session")
-                .value(Sessions.isInSession(call))
-                .name("branch")
-                .value(tree.root().name())
-                .endObject());
-    }
-
-    private static Reply transaction(ServedTree tree, Call call) {
-        allowReads(call);
-        call.parameters().refuseOthers();
-        String id = call.path().substring(call.path().lastIndexOf('/') + 1);
-        boolean hasLanded = tree.root().landed(TransactionId.parse(id));
-        return Reply.json(
-                out -> out.beginObject().name("committed").value(hasLanded).endObject());
-    }
-
-    /** Refuses methods that write. */
-    static void allowReads(Call call) {
-        if (!READS.contains(call.method())) {
-            throw notAllowed(call, "GET");
-        }
-    }
-
-    static HttpFault notAllowed(Call call, String allowed) {
-        return HttpFault.notAllowed(call.method(), allowed);
     }
 
     // Responses

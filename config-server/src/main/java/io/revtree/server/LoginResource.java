@@ -11,7 +11,6 @@ import org.eclipse.jetty.server.Response;
 final class LoginResource {
 
     static final String CODE_PATH = "/login";
-    static final String TOKEN_PATH = "/v1/login";
 
     private final Sessions sessions;
 
@@ -37,21 +36,27 @@ final class LoginResource {
         return Reply.empty(303).with("Location", "./");
     }
 
-    /** Begins a session for a caller who sent a token, or ends the session of a browser. */
-    Reply reply(Call call, Response response) {
-        boolean begins = call.method().equals("POST");
-        if (!begins && !call.method().equals("DELETE")) {
-            throw HttpApi.notAllowed(call, "POST, DELETE");
-        }
+    /** Begins a session for a caller who sent a token. */
+    Answer.Direct begin(Call call) {
         call.parameters().refuseOthers();
-        Request request = call.request();
-        if (!begins) {
-            sessions.end(request);
-            SessionCookie.remove(request, response);
-        } else if (!Sessions.isInSession(call)) { // a session begins no further one, which would depend on it
-            begin(call.caller(), request, response);
-        }
-        return Reply.empty(204);
+        return (response, callback) -> {
+            if (!Sessions.isInSession(call)) { // a session begins no further one, which would depend on it
+                begin(call.caller(), call.request(), response);
+            }
+            response.setStatus(204);
+            callback.succeeded();
+        };
+    }
+
+    /** Ends the session of a browser. */
+    Answer.Direct end(Call call) {
+        call.parameters().refuseOthers();
+        return (response, callback) -> {
+            sessions.end(call.request());
+            SessionCookie.remove(call.request(), response);
+            response.setStatus(204);
+            callback.succeeded();
+        };
     }
 
     private void begin(Caller caller, Request request, Response response) {

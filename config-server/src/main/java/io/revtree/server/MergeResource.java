@@ -23,7 +23,7 @@ final class MergeResource {
 
     Reply reply(Call call, String action) {
         if (!call.method().equals("POST")) {
-            throw HttpApi.notAllowed(call, "POST");
+            throw HttpFault.notAllowed(call.method(), "POST");
         }
         JsonBody.refuse(call);
         return make(call, action).reply(tree.json());

@@ -15,7 +15,6 @@ final class OpenApi {
     private OpenApi() {}
 
     static Reply reply(Call call) {
-        HttpApi.allowReads(call);
         call.parameters().refuseOthers();
         String url = call.link("").isEmpty() ? "/" : call.link("");
         return new Reply(200, Map.of(), Reply.JSON, out -> {

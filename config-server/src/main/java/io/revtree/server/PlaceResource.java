@@ -23,7 +23,6 @@ final class PlaceResource {
     }
 
     Reply reply(Call call) {
-        HttpApi.allowReads(call);
         ConfigSnapshot state = tree.state(call);
         String given = call.parameters().text("path");
         call.parameters().refuseOthers();

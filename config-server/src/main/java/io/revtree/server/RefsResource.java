@@ -37,7 +37,9 @@ final class RefsResource {
     Reply reply(Call call) {
         String name = name(call);
         if (name.isEmpty()) {
-            HttpApi.allowReads(call);
+            if (!call.method().matches("GET|HEAD")) {
+                throw HttpFault.notAllowed(call.method(), "GET");
+            }
             call.parameters().refuseOthers();
             SortedMap<String, Commit> all = all();
             return Reply.json(out -> {
@@ -67,7 +69,7 @@ final class RefsResource {
                 delete(call, name);
                 return Reply.empty(204);
             }
-            default -> throw HttpApi.notAllowed(call, "GET, PUT, DELETE");
+            default -> throw HttpFault.notAllowed(call.method(), "GET, PUT, DELETE");
         }
     }
 
@@ -148,7 +150,7 @@ final class RefsResource {
 
     /** Returns the name from the URL's path, or from the parameter {@code name} for one with slashes. */
     private String name(Call call) {
-        String inUrl = Routes.name(call, prefix);
+        String inUrl = call.nameBelow(prefix);
         String parameter = call.parameters().text("name");
         if (parameter != null && !inUrl.isEmpty() && !inUrl.equals(parameter)) {
             throw HttpFault.badRequest("the URL has one name, and the parameter name another; give one of them");

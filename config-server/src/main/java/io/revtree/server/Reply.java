@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param content writes the content
  */
 record Reply(
-        int status, Map<String, String> headers, @Nullable String type, Content content) {
+        int status, Map<String, String> headers, @Nullable String type, Content content) implements Answer {
 
     static final String JSON = "application/json";
 

@@ -1,70 +1,116 @@
 package io.revtree.server;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import static io.revtree.server.Role.ADMIN;
+import static io.revtree.server.Role.READ;
+import static io.revtree.server.Role.WRITE;
+
+import io.revtree.FaultKind;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of the API, and the resources that answer them. A route that ends with {@code /*} is answered with and
- * without something behind it: {@code /v1/tags/*} has {@code /v1/tags} and {@code /v1/tags/NAME}. Built by one thread,
- * then thread-safe.
+ * The table of all routes that need a login. A new route is a line here, a method of a resource, and an operation in
+ * {@code openapi.json}. The answers 403, 404 and 405 follow from the table. Thread-safe.
  */
 final class Routes {
 
     /** The name of all paths that lead nowhere. */
     static final String OTHER = "other";
 
-    private static final String BELOW = "/*";
+    /** Paths that are answered before a login. */
+    static final List<String> OPEN = List.of("/livez", "/readyz", LoginResource.CODE_PATH);
 
-    private final Set<String> names = new TreeSet<>();
-    private final Map<String, Function<Call, Reply>> resources = new LinkedHashMap<>();
+    private final List<Route> all;
+
+    Routes(
+            ServedTree tree,
+            Committer committer,
+            LoginResource login,
+            WatchResource watches,
+            StoreResource store,
+            @Nullable ServerMetrics metrics) {
+        HistoryResource history = new HistoryResource(tree);
+        MergeResource merges = new MergeResource(tree, committer);
+        TreeResource nodes = new TreeResource(tree, committer);
+        CommitsResource commits = new CommitsResource(tree, committer);
+        RefsResource tags = RefsResource.tags(tree.root());
+        RefsResource branches = RefsResource.branches(tree.root());
+        all = new ArrayList<>(List.of(
+                new Route("GET", "/v1/tree/*", READ, nodes::reply),
+                new Route("PUT", "/v1/tree/*", WRITE, nodes::reply),
+                new Route("PATCH", "/v1/tree/*", WRITE, nodes::reply),
+                new Route("POST", "/v1/tree/*", WRITE, nodes::reply),
+                new Route("DELETE", "/v1/tree/*", WRITE, nodes::reply),
+                new Route("GET", "/v1/schema", READ, new SchemaResource(tree)::reply),
+                new Route("GET", "/v1/find", READ, history::find),
+                new Route("GET", "/v1/log", READ, history::log),
+                new Route("GET", "/v1/diff", READ, history::diff),
+                new Route("GET", "/v1/blame", READ, history::blame),
+                new Route("GET", "/v1/commits/*", READ, commits::reply),
+                new Route("GET", "/v1/transactions/*", READ, call -> CallerResource.transaction(tree, call)),
+                new Route("POST", "/v1/commits", WRITE, commits::reply),
+                new Route("POST", "/v1/merge", WRITE, call -> merges.reply(call, "merge")),
+                new Route("POST", "/v1/revert", WRITE, call -> merges.reply(call, "revert")),
+                new Route("POST", "/v1/cherry-pick", WRITE, call -> merges.reply(call, "cherry-pick")),
+                new Route("POST", "/v1/restore", WRITE, call -> merges.reply(call, "restore")),
+                new Route("GET", "/v1/tags/*", READ, tags::reply),
+                new Route("PUT", "/v1/tags/*", WRITE, tags::reply),
+                new Route("DELETE", "/v1/tags/*", WRITE, tags::reply),
+                new Route("GET", "/v1/branches/*", READ, branches::reply),
+                new Route("PUT", "/v1/branches/*", WRITE, branches::reply),
+                new Route("DELETE", "/v1/branches/*", WRITE, branches::reply),
+                new Route("GET", "/v1/watch", READ, call ->
+                        (Answer.Direct) (response, callback) -> watches.open(call, response, callback)),
+                new Route("GET", "/v1/caller", READ, call -> CallerResource.caller(tree, call)),
+                new Route("POST", "/v1/login", READ, login::begin),
+                new Route("DELETE", "/v1/login", READ, login::end),
+                new Route("GET", "/v1/openapi.json", READ, OpenApi::reply),
+                new Route("POST", "/v1/store/*", ADMIN, store::operate)));
+        if (metrics != null) {
+            all.add(new Route("GET", ServerMetrics.PATH, READ, metrics::reply));
+        }
+    }
 
     /**
-     * Creates a table.
+     * Returns the route of a request.
      *
-     * @param others routes that are answered without a resource
+     * @throws HttpFault if there is none for the path, or none with the method
      */
-    Routes(List<String> others) {
-        names.addAll(others);
-    }
-
-    /** Adds a route with the resource that answers it. */
-    Routes add(String route, Function<Call, Reply> resource) {
-        names.add(route);
-        resources.put(route, resource);
-        return this;
-    }
-
-    /** Returns the route of a path, or {@link #OTHER}. */
-    String of(String path) {
-        return names.stream()
-                .filter(route -> route.endsWith(BELOW)
-                        ? isAt(path, route.substring(0, route.length() - BELOW.length()))
-                        : path.equals(route))
+    Route find(String method, String path) {
+        List<Route> exact = those(route -> route.path().equals(path));
+        List<Route> ofPath = exact.isEmpty() ? those(route -> route.covers(path)) : exact;
+        if (ofPath.isEmpty()) {
+            throw new HttpFault(404, FaultKind.NOT_FOUND, "there is nothing at " + path + "; see docs/server.md");
+        }
+        String wanted = method.equals("HEAD") ? "GET" : method;
+        return ofPath.stream()
+                .filter(route -> route.method().equals(wanted))
                 .findFirst()
-                .orElse(OTHER);
+                .orElseThrow(() -> HttpFault.notAllowed(
+                        method, ofPath.stream().map(Route::method).collect(Collectors.joining(", "))));
     }
 
-    /** Returns the resource that answers a path; null if there is none. */
-    @Nullable
-    Function<Call, Reply> resource(String path) {
-        return resources.get(of(path));
+    /** Returns the name of a path in metrics: the widest route that has it, or {@link #OTHER}. */
+    String of(String path) {
+        List<Route> wide = those(route -> route.covers(path));
+        if (!wide.isEmpty()) {
+            return wide.get(0).path();
+        }
+        return OPEN.contains(path)
+                        || all.stream().anyMatch(route -> route.path().equals(path))
+                ? path
+                : OTHER;
     }
 
-    Set<String> names() {
-        return names;
+    List<Route> all() {
+        return all;
     }
 
-    /** Returns the name or the revision behind a place in the path of a request, decoded; empty if there is none. */
-    static String name(Call call, String place) {
-        String rest = call.path().substring(place.length());
-        return rest.isEmpty() ? "" : URLDecoder.decode(rest.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
+    private List<Route> those(Predicate<Route> test) {
+        return all.stream().filter(test).toList();
     }
 
     /** Returns whether a path is a place or below it. */

@@ -39,7 +39,6 @@ final class SchemaResource {
     }
 
     Reply reply(Call call) {
-        HttpApi.allowReads(call);
         Reply reply = switch (format(call)) {
             case TEXT -> text(call);
             case SET -> set(call);

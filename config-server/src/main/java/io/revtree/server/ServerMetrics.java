@@ -70,7 +70,6 @@ public final class ServerMetrics {
     }
 
     Reply reply(Call call) {
-        HttpApi.allowReads(call);
         call.parameters().refuseOthers();
         return Reply.text(TYPE, registry.scrape());
     }

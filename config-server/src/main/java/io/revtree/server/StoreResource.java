@@ -28,11 +28,11 @@ final class StoreResource implements AutoCloseable {
     }
 
     /** Carries out one operation. That of a watch lasts as long as the client listens. */
-    void answer(Call call, Response response, Callback callback) throws IOException {
-        call.require(Role.ADMIN);
-        if (!call.method().equals("POST")) {
-            throw HttpApi.notAllowed(call, "POST");
-        }
+    Answer.Direct operate(Call call) {
+        return (response, callback) -> answer(call, response, callback);
+    }
+
+    private void answer(Call call, Response response, Callback callback) throws IOException {
         if (service == null) {
             throw new HttpFault(404, FaultKind.NOT_FOUND, "this server does not offer its store");
         }

@@ -35,7 +35,7 @@ final class TreeResource {
             case "PATCH" -> patch(call, path);
             case "POST" -> add(call, path);
             case "DELETE" -> remove(call, path);
-            default -> throw HttpApi.notAllowed(call, "GET, PUT, PATCH, POST, DELETE");
+            default -> throw HttpFault.notAllowed(call.method(), "GET, PUT, PATCH, POST, DELETE");
         };
     }
 

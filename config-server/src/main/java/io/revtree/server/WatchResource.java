@@ -97,7 +97,6 @@ final class WatchResource implements AutoCloseable {
      * @throws HttpFault if there are too many
      */
     void open(Call call, Response response, Callback callback) {
-        HttpApi.allowReads(call);
         response.setStatus(200);
         response.getHeaders().put("Content-Type", "text/event-stream");
         response.getHeaders().put("Cache-Control", "no-store");

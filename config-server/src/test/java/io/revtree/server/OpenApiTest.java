@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,7 +170,16 @@ class OpenApiTest {
     @Test
     void everyRouteIsDescribedAndNoOther() {
         ServedTree tree = new ServedTree(network.root, false);
-        Set<String> routes = HttpApi.routes(tree, new Committer(tree), metrics).names().stream()
+        Set<String> routes = Stream.concat(
+                        Routes.OPEN.stream(),
+                        new Routes(
+                                        tree,
+                                        new Committer(tree),
+                                        new LoginResource(new Sessions()),
+                                        new WatchResource(tree),
+                                        new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
+                                        metrics)
+                                .all().stream().map(Route::path))
                 .map(route -> route.replace("/*", ""))
                 .filter(route -> !NOT_DESCRIBED.contains(route))
                 .collect(Collectors.toCollection(TreeSet::new));
