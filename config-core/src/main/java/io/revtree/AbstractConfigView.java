@@ -162,7 +162,7 @@ abstract class AbstractConfigView implements ConfigView {
         return above == 0 ? found : found.map(node -> new FoundNode(below(node.path(), above), node.message()));
     }
 
-    private <T> Stream<T> steps(Supplier<Stream<T>> begin) {
+    final <T> Stream<T> steps(Supplier<Stream<T>> begin) {
         Function<CorruptObjectException, RuntimeException> explaining = explaining();
         return DamageTranslatingStream.of(reading(begin), explaining);
     }

@@ -1,5 +1,6 @@
 package io.revtree;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.repository.Blame;
@@ -7,6 +8,7 @@ import io.revtree.repository.PathLog;
 import io.revtree.repository.Repository;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -69,6 +71,31 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public void checkPattern(String pattern) {
         tree.check(PathPattern.parse(fromRoot(pattern)));
+    }
+
+    /**
+     * Returns the types of the nodes that a pattern can match by the schema of this state.
+     *
+     * @param pattern a path with wildcards, as for {@link #find}
+     * @return the types, those nearest to the root first
+     * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
+     * @throws InvalidPathException if the pattern is malformed
+     */
+    public List<Descriptor> typesOf(String pattern) {
+        return tree.types(PathPattern.parse(fromRoot(pattern)));
+    }
+
+    /**
+     * Continues a {@link #find}. The nodes before the given path are not read, so a search in pages costs no more than one
+     * in a piece.
+     *
+     * @param pattern a path with wildcards, as for {@link #find}
+     * @param after the path of the last node that the caller has; there need not be a node
+     * @return the matching nodes that follow it; the stream is lazy
+     * @throws NodeNotFoundException if the schema does not have the path
+     */
+    public Stream<FoundNode> findAfter(String pattern, String after) {
+        return steps(() -> tree.findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after)));
     }
 
     /**

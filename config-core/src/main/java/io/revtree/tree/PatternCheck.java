@@ -1,5 +1,6 @@
 package io.revtree.tree;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.NodeNotFoundException;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,18 +40,23 @@ final class PatternCheck {
     }
 
     /**
-     * Checks that the pattern can match a node, or a container without keys, which changes as a whole.
+     * Returns the types of the nodes that the pattern can match, the highest first.
      *
-     * @throws NodeNotFoundException if it cannot, with the names that are near
+     * @throws NodeNotFoundException if it can match neither a node nor a container without keys, which changes as a whole; with the names that are near
      */
-    void check(NodeType root) {
+    List<Descriptor> types(NodeType root) {
+        Set<Descriptor> types = new LinkedHashSet<>();
+        boolean canMatch = false;
         visit(new Place(root, null, pattern.start()));
         while (!open.isEmpty()) {
             Place place = open.remove();
             ChildField container = place.container;
             boolean changes = container == null || container.form() == ChildField.Form.LISTED;
             if (changes && pattern.accepts(place.positions)) {
-                return;
+                canMatch = true;
+                if (container == null) {
+                    types.add(place.type.descriptor());
+                }
             }
             if (container != null) {
                 long inside = pattern.advance(
@@ -62,7 +69,10 @@ final class PatternCheck {
                 visit(new Place(field.type(), field.isContainer() ? field : null, below));
             }
         }
-        throw mismatch();
+        if (!canMatch) {
+            throw mismatch();
+        }
+        return List.copyOf(types);
     }
 
     private void visit(Place place) {

@@ -34,11 +34,16 @@ final class PatternSearch implements Iterator<FoundNode> {
     }
 
     private final PathPattern pattern;
+
+    /** The canonical path after which the search begins; null to begin with the root. */
+    private final @Nullable ConfigPath after;
+
     private final Deque<Iterator<Visit>> levels = new ArrayDeque<>();
     private @Nullable FoundNode next;
 
-    PatternSearch(Node root, PathPattern pattern, @Nullable ReadHooks readHooks) {
+    PatternSearch(Node root, PathPattern pattern, @Nullable ReadHooks readHooks, @Nullable ConfigPath after) {
         this.pattern = pattern;
+        this.after = after;
         levels.push(List.of(new Visit(ConfigPath.ROOT, root, pattern.start(), null, readHooks))
                 .iterator());
     }
@@ -53,7 +58,7 @@ final class PatternSearch implements Iterator<FoundNode> {
             }
             Visit visit = level.next();
             levels.push(new Below(visit));
-            if (pattern.accepts(visit.positions)) {
+            if (pattern.accepts(visit.positions) && (after == null || !after.startsWith(visit.path))) {
                 next = new FoundNode(visit.path.toString(), visit.message());
             }
         }
@@ -70,6 +75,14 @@ final class PatternSearch implements Iterator<FoundNode> {
         return found;
     }
 
+    /** Returns the segment below a path at which the search begins; null if nothing below the path is passed over. */
+    private @Nullable String firstBelow(ConfigPath path) {
+        if (after == null || !after.startsWith(path) || after.equals(path)) {
+            return null;
+        }
+        return after.segments().get(path.segments().size());
+    }
+
     /** The nodes directly below one node, container by container. */
     private final class Below implements Iterator<Visit> {
 
@@ -83,7 +96,13 @@ final class PatternSearch implements Iterator<FoundNode> {
             path = visit.path;
             positions = visit.positions;
             readHooks = visit.readHooks;
-            children = visit.node.children().iterator();
+            String name = firstBelow(path);
+            ChildField first = name == null ? null : visit.node.type().child(name);
+            children = first == null
+                    ? visit.node.children().iterator()
+                    : visit.node.children().stream()
+                            .filter(child -> child.number() >= first.number())
+                            .iterator();
         }
 
         @Override
@@ -129,10 +148,14 @@ final class PatternSearch implements Iterator<FoundNode> {
             ConfigPath at = path.field(field.name());
             ReadHooks within = ReadHooks.below(readHooks, field);
             String only = pattern.only(inside);
+            String segment = firstBelow(at);
+            Key first = segment == null ? null : field.key().parse(segment);
             if (only != null) {
-                return one(at, field, container, inside, only, within);
+                Key key = field.key().parse(only);
+                boolean isPassed = key != null && first != null && key.compareTo(first) < 0;
+                return isPassed ? Collections.emptyIterator() : one(at, field, container, inside, only, within);
             }
-            Iterator<MapEntry<Node>> entries = container.entries(null);
+            Iterator<MapEntry<Node>> entries = first == null ? container.entries(null) : container.entriesFrom(first);
             return new Matching(at, field, entries, inside, within);
         }
 

@@ -1,5 +1,6 @@
 package io.revtree.tree;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -432,12 +433,22 @@ public final class Tree {
      * @throws NodeNotFoundException if it cannot; the message says what is near
      */
     public void check(PathPattern pattern) {
-        new PatternCheck(pattern).check(context.rootType());
+        var unused = types(pattern);
+    }
+
+    /** Returns the types of the nodes that a pattern can match; throws as {@link #check(PathPattern)} does. */
+    public List<Descriptor> types(PathPattern pattern) {
+        return new PatternCheck(pattern).types(context.rootType());
     }
 
     /** Returns the matching nodes as readers get them through read hooks. */
     public Stream<FoundNode> find(PathPattern pattern, @Nullable ReadHooks readHooks) {
-        return stream(new PatternSearch(root, pattern, readHooks));
+        return stream(new PatternSearch(root, pattern, readHooks, null));
+    }
+
+    /** Returns the matching nodes that follow a path in the order of {@link #find}, without reading those before it. */
+    public Stream<FoundNode> findAfter(PathPattern pattern, ConfigPath after) {
+        return stream(new PatternSearch(root, pattern, null, spelled(after)));
     }
 
     /**
