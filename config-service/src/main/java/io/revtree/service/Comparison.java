@@ -1,0 +1,23 @@
+package io.revtree.service;
+
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The differences between two states. They are computed while they are read, since they may not fit into memory.
+ *
+ * @param changes the changes, in the order of their paths
+ * @param mergeBase the commit that counts as the old state; null if that is the revision that the caller named
+ */
+public record Comparison(Changes changes, @Nullable Commit mergeBase) {
+
+    /** A source of changes. */
+    @FunctionalInterface
+    public interface Changes {
+
+        /** Passes each change to an action. An exception of the action ends the comparison. */
+        void forEach(Consumer<ConfigChange> action);
+    }
+}

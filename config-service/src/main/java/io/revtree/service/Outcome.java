@@ -1,0 +1,79 @@
+package io.revtree.service;
+
+import com.google.protobuf.Message;
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.ConfigPreview;
+import io.revtree.Conflict;
+import io.revtree.Violation;
+import io.revtree.service.request.WriteOptions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a write.
+ *
+ * @param kind the way in which it ended
+ * @param commit the new head of the branch; null unless the kind is COMMITTED
+ * @param changes the changes that the write made, or would make
+ * @param conflicts the conflicts that would prevent the commit of a dry run
+ * @param violations the first violations that would prevent the commit of a dry run
+ * @param violationCount the number of all violations
+ * @param changeId the id of the change of a dry run; null for other writes, and while there are conflicts
+ * @param undone the commit that an undo takes back; null for other writes
+ * @param result the node that {@link WriteOptions#result()} names, as a dry run would leave it; null if it would be absent
+ */
+public record Outcome(
+        Kind kind,
+        @Nullable Commit commit,
+        FirstChanges changes,
+        List<Conflict> conflicts,
+        List<Violation> violations,
+        long violationCount,
+        @Nullable ChangeId changeId,
+        @Nullable Commit undone,
+        @Nullable Message result) {
+
+    /** The outcome of a write that had nothing to change. */
+    public static final Outcome UNCHANGED =
+            new Outcome(Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null);
+
+    /** The ways in which a write ends without an exception. */
+    public enum Kind {
+        /** The branch has moved. */
+        COMMITTED,
+        /** There was nothing to change. */
+        UNCHANGED,
+        /** The write was a dry run. */
+        PREVIEWED
+    }
+
+    /** Returns the outcome of a write that has moved its branch. */
+    public static Outcome committed(Commit commit, FirstChanges changes) {
+        return new Outcome(Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null);
+    }
+
+    /** Returns the outcome of a dry run, with at most so many of its changes. */
+    public static Outcome previewed(ConfigPreview preview, int changesMax) {
+        return new Outcome(
+                Kind.PREVIEWED,
+                null,
+                FirstChanges.of(preview.changes(), changesMax),
+                preview.conflicts(),
+                preview.violations(),
+                preview.violationCount(),
+                preview.changeId(),
+                null,
+                null);
+    }
+
+    /** Returns this outcome as that of an undo. */
+    public Outcome undoing(Commit takenBack) {
+        return new Outcome(kind, commit, changes, conflicts, violations, violationCount, changeId, takenBack, result);
+    }
+
+    /** Returns this outcome with the node that the caller asked for. */
+    public Outcome leaving(@Nullable Message node) {
+        return new Outcome(kind, commit, changes, conflicts, violations, violationCount, changeId, undone, node);
+    }
+}

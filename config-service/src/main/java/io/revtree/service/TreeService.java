@@ -1,0 +1,96 @@
+package io.revtree.service;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigRoot;
+import io.revtree.DeletedBranch;
+import io.revtree.Schema;
+import io.revtree.TransactionId;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tree as one caller sees it. HTTP, gRPC and the shell translate to these calls, so a request means the same at each of
+ * them. One implementation works on a {@link ConfigRoot}, the other asks a server. Thread-safe.
+ */
+public interface TreeService {
+
+    /** Returns the name of the branch that a request without one means. */
+    String branch();
+
+    /**
+     * Reads the newest state of a branch from the store. Writes begin here.
+     *
+     * @param branch the name of the branch; null for {@link #branch()}
+     */
+    TreeHead head(@Nullable String branch);
+
+    /**
+     * Returns a state.
+     *
+     * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}; null for the newest one of {@link #branch()}
+     */
+    TreeState at(@Nullable String revision);
+
+    /** Compares two states. Unknown revisions and paths are refused before any change is read. */
+    Comparison diff(DiffRequest request);
+
+    /** Returns the JSON Patch (RFC 6902) between two states. The request must not have a path. */
+    String jsonPatch(DiffRequest request);
+
+    /**
+     * Returns the changes of a commit against its first parent.
+     *
+     * @param max the number of changes to read; the others are only counted
+     * @return null for the first commit, and if the parent was pruned
+     */
+    @Nullable
+    FirstChanges changes(Commit commit, int max);
+
+    /**
+     * Returns the first changes of a commit without counting the others, which is quicker than {@link #changes}. There are none
+     * for the first commit, for one whose parent was pruned, and for one whose schema does not have the path yet.
+     *
+     * @param path the place whose changes are wanted, with everything below it; null for all
+     */
+    List<ConfigChange> summary(Commit commit, @Nullable String path, int max);
+
+    /** Returns whether the commit of a transaction has landed. */
+    boolean landed(TransactionId transaction);
+
+    /** Returns all tags or all branches with their commits. */
+    SortedMap<String, Commit> refs(RefKind kind);
+
+    /** Returns the deleted branches that can be brought back. */
+    List<DeletedBranch> deletedBranches();
+
+    /**
+     * Creates or moves a tag, or creates a branch.
+     *
+     * @param revision the commit that the name shall stand for; null for the newest one of {@link #branch()}
+     * @return the commit that the name stands for
+     */
+    Commit setRef(RefKind kind, String name, @Nullable String revision, RefCondition condition);
+
+    /** Deletes a tag or a branch. */
+    void deleteRef(RefKind kind, String name, RefCondition condition);
+
+    /**
+     * Returns the changes of a branch that match a pattern. A pattern that the schema cannot match is refused.
+     *
+     * @param branch the name of the branch; null for {@link #branch()}
+     */
+    Feed feed(@Nullable String branch, String pattern);
+
+    /** Returns the schema by which a message of an answer was read. */
+    Schema schemaOf(Descriptor type);
+
+    /** Returns the JSON codec for the messages of answers, which reads and writes each by its own schema. */
+    JsonCodec codec();
+}

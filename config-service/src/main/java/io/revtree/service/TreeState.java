@@ -1,0 +1,82 @@
+package io.revtree.service;
+
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.FoundNode;
+import io.revtree.NodeNotFoundException;
+import io.revtree.PageRequest;
+import io.revtree.Schema;
+import io.revtree.service.request.Condition;
+import io.revtree.service.request.ContentTag;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Search;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One commit of a tree, read by the schema that is stored with it. A depth is a number of levels of children, or -1 for all.
+ * Streams read while they are consumed, and must be closed. Thread-safe.
+ */
+public interface TreeState {
+
+    /** Returns the commit. */
+    Commit commit();
+
+    /** Returns the schema. */
+    Schema schema();
+
+    /**
+     * Returns the place that a path has in the schema, whether or not there is a node.
+     *
+     * @throws NodeNotFoundException if the schema has no such place
+     */
+    Place place(String path);
+
+    /** Returns whether there is a node at a path. */
+    boolean exists(String path);
+
+    /** Returns a node. */
+    Message get(String path, int depth);
+
+    /** Returns the entity tag of a node or a container, which a {@link Condition} can require. */
+    ContentTag tag(String path, int depth);
+
+    /** Returns the containers and single children that the schema gives a node. All are empty if the node is absent. */
+    List<ChildSummary> children(String node);
+
+    /** Returns the number of children in a container. */
+    long count(String container);
+
+    /** Returns the keys of a container as paths have them. */
+    Stream<String> keys(String container);
+
+    /** Returns one page of the keys of a container. */
+    Page<String> keys(String container, PageRequest page);
+
+    /** Returns the children in a container, in the order of their keys. */
+    Stream<Message> list(String container, int depth);
+
+    /**
+     * Returns the nodes that a search finds, in the order of their paths.
+     *
+     * @throws RequestException if no type that the pattern can match has the fields, or can have the values
+     */
+    Stream<FoundNode> find(Search search);
+
+    /**
+     * Returns this commit and its first parents, newest first.
+     *
+     * @param path the place, with everything below it, that the commits must have changed; null for all commits
+     */
+    Stream<Commit> log(@Nullable String path);
+
+    /**
+     * Returns the commit that set each field of a node.
+     *
+     * @param isFirstParent whether a merge stands for the commits that it brought
+     * @param hasCleared whether a sub-message that lost a part has an entry with the commit that cleared it
+     */
+    SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared);
+}

@@ -1,0 +1,193 @@
+package io.revtree.service.json;
+
+import com.google.gson.stream.JsonWriter;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.ConfigChange;
+import io.revtree.Conflict;
+import io.revtree.Violation;
+import io.revtree.json.FieldValues;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Writer of the JSON of answers. Each message is written by its own schema. Thread-safe. */
+public final class TreeJson {
+
+    /** The released meanings of the member {@code fields} of a change. They differ within protobuf's own messages. */
+    public enum FieldNames {
+        /** Paths of protobuf fields, such as {@code timeout.seconds}, as in HTTP. */
+        PROTO,
+        /** Paths of JSON values, such as {@code timeout}, as in the shell. */
+        JSON
+    }
+
+    private final JsonCodec codec;
+
+    /** Creates a writer for the messages that a codec knows. */
+    public TreeJson(JsonCodec codec) {
+        this.codec = codec;
+    }
+
+    /** Writes a node. */
+    public void node(JsonWriter out, Message message) throws IOException {
+        out.jsonValue(codec.line(message));
+    }
+
+    /** Writes a node as a member, unless it is null. */
+    public void member(JsonWriter out, String name, @Nullable Message message) throws IOException {
+        if (message != null) {
+            node(out.name(name), message);
+        }
+    }
+
+    /** Writes a commit without its changes. */
+    public static void commit(JsonWriter out, Commit commit) throws IOException {
+        out.beginObject();
+        commitMembers(out, commit);
+        out.endObject();
+    }
+
+    /** Writes a commit with its changes. */
+    public void commit(JsonWriter out, Commit commit, FirstChanges changes) throws IOException {
+        out.beginObject();
+        commitMembers(out, commit);
+        changes(out, changes);
+        out.endObject();
+    }
+
+    /** Writes the members of a commit into an open object. */
+    public static void commitMembers(JsonWriter out, Commit commit) throws IOException {
+        out.name("id").value(commit.id().toString());
+        texts(out, "parents", commit.parents().stream().map(CommitId::toString).toList());
+        out.name("author").value(commit.author());
+        out.name("message").value(commit.message());
+        out.name("time").value(commit.time().toString());
+        out.name("sequence").value(commit.sequence());
+    }
+
+    /** Writes the members of an outcome into an open object. */
+    public void outcomeMembers(JsonWriter out, Outcome outcome) throws IOException {
+        Commit made = outcome.commit();
+        if (made == null) {
+            out.name("committed").value(false);
+        } else {
+            commitMembers(out, made);
+        }
+        out.name("outcome").value(outcome.kind().name().toLowerCase(Locale.ROOT));
+        changes(out, outcome.changes());
+        if (made == null) {
+            conflicts(out, outcome.conflicts());
+        }
+        if (outcome.kind() == Outcome.Kind.PREVIEWED) {
+            violations(out, outcome.violations(), outcome.violationCount());
+        }
+        changeId(out, outcome.changeId());
+        Commit undone = outcome.undone();
+        if (undone != null) {
+            commit(out.name("undone"), undone);
+        }
+        member(out, "result", outcome.result());
+    }
+
+    /** Writes the member {@code change_id}, unless the id is null. */
+    public static void changeId(JsonWriter out, @Nullable ChangeId id) throws IOException {
+        if (id != null) {
+            out.name("change_id").value(id.toString());
+        }
+    }
+
+    /** Writes the members {@code change_count} and {@code changes}. */
+    public void changes(JsonWriter out, FirstChanges changes) throws IOException {
+        out.name("change_count").value(changes.count());
+        changes(out, changes.shown());
+    }
+
+    /** Writes the member {@code changes}. */
+    public void changes(JsonWriter out, List<ConfigChange> changes) throws IOException {
+        out.name("changes").beginArray();
+        for (ConfigChange change : changes) {
+            change(out, change);
+        }
+        out.endArray();
+    }
+
+    /** Writes a change. */
+    public void change(JsonWriter out, ConfigChange change) throws IOException {
+        out.beginObject();
+        changeMembers(out, change, FieldNames.PROTO);
+        out.endObject();
+    }
+
+    /** Writes the members of a change into an open object. */
+    public void changeMembers(JsonWriter out, ConfigChange change, FieldNames names) throws IOException {
+        out.name("path").value(change.path());
+        out.name("kind").value(change.kind().name());
+        member(out, "before", change.before());
+        member(out, "after", change.after());
+        texts(out, "fields", names == FieldNames.PROTO ? change.changedFieldPaths() : FieldValues.valuePaths(change));
+    }
+
+    /** Writes the member {@code conflicts}. */
+    public void conflicts(JsonWriter out, List<Conflict> conflicts) throws IOException {
+        out.name("conflicts").beginArray();
+        for (Conflict conflict : conflicts) {
+            out.beginObject();
+            out.name("path").value(conflict.path());
+            if (!conflict.field().isEmpty()) {
+                out.name("field").value(conflict.field());
+                oneof(out, conflict);
+            }
+            member(out, "base", conflict.base());
+            member(out, "ours", conflict.ours());
+            member(out, "theirs", conflict.theirs());
+            out.endObject();
+        }
+        out.endArray();
+    }
+
+    /** Writes the member {@code oneof} if the field of a conflict belongs to a oneof of its node. */
+    private static void oneof(JsonWriter out, Conflict conflict) throws IOException {
+        Message node = conflict.ours();
+        FieldDescriptor field =
+                node == null ? null : node.getDescriptorForType().findFieldByName(conflict.field());
+        if (field != null && field.getRealContainingOneof() != null) {
+            texts(
+                    out,
+                    "oneof",
+                    field.getRealContainingOneof().getFields().stream()
+                            .map(FieldDescriptor::getName)
+                            .toList());
+        }
+    }
+
+    /** Writes the members {@code violation_count} and {@code violations}. */
+    public static void violations(JsonWriter out, List<Violation> first, long count) throws IOException {
+        out.name("violation_count").value(count);
+        out.name("violations").beginArray();
+        for (Violation violation : first) {
+            out.beginObject();
+            out.name("path").value(violation.path());
+            out.name("field").value(violation.field());
+            out.name("rule").value(violation.rule());
+            out.name("message").value(violation.message());
+            out.endObject();
+        }
+        out.endArray();
+    }
+
+    private static void texts(JsonWriter out, String name, List<String> texts) throws IOException {
+        out.name(name).beginArray();
+        for (String text : texts) {
+            out.value(text);
+        }
+        out.endArray();
+    }
+}

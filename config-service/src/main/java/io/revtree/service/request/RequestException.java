@@ -1,0 +1,61 @@
+package io.revtree.service.request;
+
+import io.revtree.ConfigException;
+import io.revtree.FaultKind;
+
+/** Thrown when the service refuses a request. The message names the problem and the remedy in words that suit every front end. */
+public final class RequestException extends ConfigException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The reasons that front ends tell apart. */
+    public enum Reason {
+        /** The request is wrong for any tree. The shell calls this wrong usage. */
+        MALFORMED(FaultKind.INVALID),
+        /** The request does not fit this tree. */
+        UNFIT(FaultKind.INVALID),
+        /** A condition of the request does not hold. */
+        CONDITION_FAILED(FaultKind.CONFLICT),
+        /** The history has no commit that an undo can take back. */
+        NOTHING_TO_UNDO(FaultKind.CONFLICT);
+
+        private final FaultKind kind;
+
+        Reason(FaultKind kind) {
+            this.kind = kind;
+        }
+    }
+
+    private final Reason reason;
+
+    /** Creates an exception with a reason and a message. */
+    public RequestException(Reason reason, String message) {
+        super(null, message);
+        this.reason = reason;
+    }
+
+    /** Returns the exception for a request that is wrong for any tree. */
+    public static RequestException malformed(String message) {
+        return new RequestException(Reason.MALFORMED, message);
+    }
+
+    /** Returns the exception for a request that does not fit the tree. */
+    public static RequestException unfit(String message) {
+        return new RequestException(Reason.UNFIT, message);
+    }
+
+    /** Returns the exception for a condition that does not hold. */
+    public static RequestException conditionFailed(String message) {
+        return new RequestException(Reason.CONDITION_FAILED, message);
+    }
+
+    /** Returns the kind of any fault that the service throws. Front ends call this instead of {@link FaultKind#of}. */
+    public static FaultKind kindOf(Throwable fault) {
+        return fault instanceof RequestException refused ? refused.reason.kind : FaultKind.of(fault);
+    }
+
+    /** Returns the reason. */
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,147 @@
+package io.revtree.service.root;
+
+import io.revtree.ChangeId;
+import io.revtree.CommitOptions;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPreview;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
+import io.revtree.Conflict;
+import io.revtree.MergeConflictException;
+import io.revtree.PreparedCommit;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.store.StoreException;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The newest snapshot of a branch, and the writes to that branch. Every commit of every front end is made here. Thread-safe. */
+final class BranchHead extends SnapshotState implements TreeHead {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BranchHead.class);
+
+    private final ConfigBranch branch;
+
+    BranchHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec) {
+        super(root, branch.refresh(), codec);
+        this.branch = branch;
+    }
+
+    @Override
+    public String branch() {
+        return branch.name();
+    }
+
+    @Override
+    public Outcome write(Write write, WriteOptions options) {
+        if (options.result() != null
+                && !(options.isDryRun() && write instanceof Write.Edits edits && edits.base() != null)) {
+            throw RequestException.malformed("result shows edits as they are merged; give base and dry_run too");
+        }
+        ConfigBranch target = branch.with(commitOptions(options));
+        Deciding choices = new Deciding(root, target, options.choices());
+        if (write instanceof Write.Edits edits) {
+            return edit(target, edits.base(), new EditRun(edits, snapshot, codec), choices, options);
+        }
+        if (write instanceof Write.Restore restore) {
+            // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
+            boolean isRequired = restore.base() != null && !options.choices().isGiven();
+            Consumer<ConfigTransaction> edit =
+                    transaction -> (isRequired ? transaction.require(restore.path()) : transaction)
+                            .restore(restore.path(), restore.revision());
+            return edit(target, restore.base(), edit, choices, options);
+        }
+        if (write instanceof Write.Merge merge) {
+            return end(choices.merging(decide -> target.prepareMerge(merge.revision(), decide)), options);
+        }
+        if (write instanceof Write.Revert revert) {
+            return end(choices.merging(decide -> target.prepareRevert(revert.revision(), decide)), options);
+        }
+        if (write instanceof Write.CherryPick pick) {
+            return end(choices.merging(decide -> target.prepareCherryPick(pick.revision(), decide)), options);
+        }
+        Undoing undoing = new Undoing(root, snapshot, ((Write.Undo) write).path(), options.message());
+        return edit(target, snapshot.commit().id().toString(), undoing, choices, options)
+                .undoing(undoing.undone());
+    }
+
+    private static CommitOptions commitOptions(WriteOptions options) {
+        CommitOptions all = CommitOptions.standard();
+        String message = options.message();
+        ChangeId expected = options.expect();
+        all = message == null ? all : all.message(message);
+        return expected == null ? all : all.expect(expected);
+    }
+
+    /** Edits the newest state, again after each conflict; or edits a base, and merges that with the commits since. */
+    private Outcome edit(
+            ConfigBranch target,
+            @Nullable String base,
+            Consumer<ConfigTransaction> edits,
+            Deciding choices,
+            WriteOptions options) {
+        if (base == null) {
+            if (options.choices().isGiven()) {
+                throw RequestException.malformed(
+                        "take and onto decide conflicts with the commits since base; give base too");
+            }
+            return end(target.prepare(edits), options);
+        }
+        try (ConfigTransaction transaction = target.begin(base)) {
+            edits.accept(transaction);
+            List<Conflict> undecided = choices.rebase(transaction);
+            if (!undecided.isEmpty() && !options.isDryRun()) {
+                throw new MergeConflictException(undecided);
+            }
+            Outcome outcome = undecided.isEmpty()
+                    ? end(transaction, options)
+                    : Outcome.previewed(
+                            new ConfigPreview(transaction.preview().changes(), undecided), options.changesMax());
+            String result = options.result();
+            return result == null || !transaction.exists(result)
+                    ? outcome
+                    : outcome.leaving(transaction.getDeep(result));
+        }
+    }
+
+    private Outcome end(PreparedCommit commit, WriteOptions options) {
+        if (options.isDryRun()) {
+            return Outcome.previewed(commit.preview(), options.changesMax());
+        }
+        CommitOutcome outcome = commit.submit();
+        return outcome.kind() == CommitOutcome.Kind.UNCHANGED
+                ? Outcome.UNCHANGED
+                : Outcome.committed(outcome.commit(), landedChanges(outcome, options.changesMax()));
+    }
+
+    /** Returns the changes of a landed commit; none if they are unreadable, so that it does not appear to fail. */
+    private FirstChanges landedChanges(CommitOutcome outcome, int max) {
+        String id = outcome.commit().id().toString();
+        try {
+            return max == 0
+                    ? FirstChanges.NONE
+                    : first(root.diff(outcome.previous().toString(), id), max);
+        } catch (ConfigException | StoreException e) {
+            LOG.warn("commit {} has landed, but its changes cannot be read: {}", id, e.getMessage());
+            return FirstChanges.NONE;
+        }
+    }
+
+    /** Reads the first changes into memory, and only counts the others. */
+    static FirstChanges first(ConfigDiff diff, int max) {
+        List<ConfigChange> first = diff.changes(max);
+        return new FirstChanges(first, first.size() < max ? first.size() : diff.count());
+    }
+}

@@ -1,0 +1,132 @@
+package io.revtree.service.root;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
+import io.revtree.json.JsonCodec;
+import io.revtree.schema.ChildField;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Write;
+import io.revtree.service.value.SchemaPlace;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The conditions and edits of one request, made in a transaction. Each try of the commit runs them again. */
+final class EditRun implements Consumer<ConfigTransaction> {
+
+    private final Write.Edits request;
+    private final ConfigSnapshot head;
+    private final JsonCodec codec;
+
+    /** @param head the state whose schema spells the paths */
+    EditRun(Write.Edits request, ConfigSnapshot head, JsonCodec codec) {
+        this.request = request;
+        this.head = head;
+        this.codec = codec;
+    }
+
+    @Override
+    public void accept(ConfigTransaction transaction) {
+        if (!request.conditions().isEmpty()) {
+            ConditionCheck check = new ConditionCheck(transaction, head, request.edits());
+            request.conditions().forEach(check::require);
+        }
+        if (request.base() == null) {
+            request.edits().forEach(edit -> requireReplaced(edit, transaction));
+        }
+        request.edits().forEach(edit -> apply(edit, transaction));
+    }
+
+    /**
+     * Makes the commit depend on the content that an edit replaces. Otherwise, the new content would be merged field by field
+     * with that of another put at the same time. Nodes that two create at the same time are a conflict anyway.
+     */
+    private static void requireReplaced(Edit edit, ConfigTransaction transaction) {
+        if (edit instanceof Edit.Put put && transaction.exists(put.path())) {
+            int depth = put.isWhole() ? -1 : 0;
+            transaction.require(put.path(), depth, transaction.revision(put.path(), depth));
+        }
+    }
+
+    private void apply(Edit edit, ConfigTransaction transaction) {
+        if (edit instanceof Edit.Put put) {
+            if (put.isWhole() || !transaction.exists(put.path())) {
+                transaction.put(put.path(), put.value());
+            } else {
+                transaction.update(put.path(), put.value());
+            }
+        } else if (edit instanceof Edit.PutChildren put) {
+            putChildren(put.path(), put.children(), transaction);
+        } else if (edit instanceof Edit.Add add) {
+            add(add, transaction);
+        } else if (edit instanceof Edit.Update update) {
+            new Patching(transaction, update.path(), codec).apply(update.patch());
+        } else {
+            transaction.remove(edit.path());
+        }
+    }
+
+    private static void add(Edit.Add add, ConfigTransaction transaction) {
+        boolean isEmptyKeyRefused = add.needsKey() && !hasEmptyKey(add.path(), transaction);
+        transaction.add(add.path(), add.value());
+        if (isEmptyKeyRefused && hasEmptyKey(add.path(), transaction)) {
+            throw RequestException.unfit(
+                    add.path() + ": the new child has no key; give the field that is its key a value");
+        }
+    }
+
+    /** Returns whether a child has the empty text as its key. It is the first one, as children are sorted by key. */
+    private static boolean hasEmptyKey(String container, ConfigTransaction transaction) {
+        try (Stream<String> keys = transaction.keys(container)) {
+            return keys.findFirst().filter(String::isEmpty).isPresent();
+        }
+    }
+
+    /** Replaces the children one by one, so that one which stays is replaced as a put does it, and not added anew. */
+    private void putChildren(String path, List<Message> children, ConfigTransaction transaction) {
+        List<String> present;
+        try (Stream<String> found = transaction.keys(path)) {
+            present = found.toList();
+        }
+        ConfigPath container = head.canonicalPath(path);
+        Map<String, Message> wanted = byKey(container, children);
+        // Backwards, because removing a child without a key moves those behind it.
+        for (int i = present.size() - 1; i >= 0; i--) {
+            if (!wanted.containsKey(present.get(i))) {
+                transaction.remove(container.with(present.get(i)).toString());
+            }
+        }
+        Set<String> existing = Set.copyOf(present);
+        wanted.forEach((key, child) -> {
+            if (existing.contains(key)) {
+                transaction.put(container.with(key).toString(), child);
+            } else {
+                transaction.add(path, child);
+            }
+        });
+    }
+
+    private Map<String, Message> byKey(ConfigPath container, List<Message> children) {
+        Map<String, Message> byKey = new LinkedHashMap<>();
+        if (children.isEmpty()) {
+            return byKey;
+        }
+        ChildField field =
+                Objects.requireNonNull(SchemaPlace.of(head.schema(), container).field());
+        for (Message child : children) {
+            String key = field.key().format(SchemaPlace.keyOf(field, child, byKey.size(), container.toString()));
+            if (byKey.putIfAbsent(key, child) != null) {
+                throw RequestException.unfit(
+                        container.with(key) + ": two children have this key; give each child its own");
+            }
+        }
+        return byKey;
+    }
+}

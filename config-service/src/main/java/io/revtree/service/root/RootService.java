@@ -1,0 +1,195 @@
+package io.revtree.service.root;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.Commit;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.DeletedBranch;
+import io.revtree.NodeNotFoundException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.Schema;
+import io.revtree.TransactionId;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.Comparison;
+import io.revtree.service.Feed;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.RequestException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The service on an open root, which it does not close. Thread-safe. */
+public final class RootService implements TreeService {
+
+    private final ConfigRoot root;
+    private final CommitOptions options;
+    private final JsonCodec codec;
+
+    /**
+     * Creates a service whose commits have the root's author.
+     *
+     * @param isStrict whether edits of READ_ONLY fields are refused
+     */
+    public RootService(ConfigRoot root, boolean isStrict) {
+        this(
+                root,
+                isStrict ? CommitOptions.standard().strict() : CommitOptions.standard(),
+                JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes));
+    }
+
+    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec) {
+        this.root = root;
+        this.options = options;
+        this.codec = codec;
+    }
+
+    /** Returns the service for one caller, who is the author of its commits. The call is cheap enough for each request. */
+    public TreeService as(String caller) {
+        return new RootService(root, options.author(caller), codec);
+    }
+
+    @Override
+    public String branch() {
+        return root.name();
+    }
+
+    private ConfigBranch branch(@Nullable String name) {
+        return name == null || name.equals(root.name()) ? root : root.branch(name);
+    }
+
+    @Override
+    public TreeHead head(@Nullable String branch) {
+        return new BranchHead(root, branch(branch).with(options), codec);
+    }
+
+    @Override
+    public TreeState at(@Nullable String revision) {
+        return new SnapshotState(root, revision == null ? root.refresh() : root.at(revision), codec);
+    }
+
+    @Override
+    public Comparison diff(DiffRequest request) {
+        Commit mergeBase = mergeBase(request);
+        ConfigDiff diff = diff(request, mergeBase);
+        String path = request.path();
+        if (path == null) {
+            return new Comparison(diff::forEach, mergeBase);
+        }
+        ConfigPath place = diff.canonicalPath(path);
+        return new Comparison(
+                action -> diff.forEach(change -> {
+                    if (ConfigPath.parse(change.path()).startsWith(place)) {
+                        action.accept(change);
+                    }
+                }),
+                mergeBase);
+    }
+
+    @Override
+    public String jsonPatch(DiffRequest request) {
+        if (request.path() != null) {
+            throw RequestException.malformed("a JSON Patch covers the whole tree; leave out path");
+        }
+        return diff(request, mergeBase(request)).toJsonPatch();
+    }
+
+    private @Nullable Commit mergeBase(DiffRequest request) {
+        return request.isFromMergeBase() ? root.mergeBase(request.from(), orBranch(request.to())) : null;
+    }
+
+    private ConfigDiff diff(DiffRequest request, @Nullable Commit mergeBase) {
+        return root.diff(mergeBase == null ? request.from() : mergeBase.id().toString(), orBranch(request.to()));
+    }
+
+    private String orBranch(@Nullable String revision) {
+        return revision == null ? root.name() : revision;
+    }
+
+    @Override
+    public @Nullable FirstChanges changes(Commit commit, int max) {
+        ConfigDiff diff = diffOf(commit);
+        return diff == null ? null : BranchHead.first(diff, max);
+    }
+
+    @Override
+    public List<ConfigChange> summary(Commit commit, @Nullable String path, int max) {
+        try {
+            ConfigDiff diff = diffOf(commit);
+            if (diff == null || path == null) {
+                return diff == null ? List.of() : diff.changes(max);
+            }
+            ConfigPath place = diff.canonicalPath(path);
+            List<ConfigChange> first = new ArrayList<>();
+            diff.forEach(change -> {
+                if (first.size() < max && ConfigPath.parse(change.path()).startsWith(place)) {
+                    first.add(change);
+                }
+            });
+            return first;
+        } catch (PrunedRevisionException | NodeNotFoundException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns the changes of a commit; null for the first one, and if its parent was pruned. */
+    private @Nullable ConfigDiff diffOf(Commit commit) {
+        try {
+            return commit.parents().isEmpty()
+                    ? null
+                    : root.diff(commit.parents().get(0).toString(), commit.id().toString());
+        } catch (PrunedRevisionException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public boolean landed(TransactionId transaction) {
+        return root.landed(transaction);
+    }
+
+    @Override
+    public SortedMap<String, Commit> refs(RefKind kind) {
+        return new Refs(root, kind).all();
+    }
+
+    @Override
+    public List<DeletedBranch> deletedBranches() {
+        return root.deletedBranches();
+    }
+
+    @Override
+    public Commit setRef(RefKind kind, String name, @Nullable String revision, RefCondition condition) {
+        return new Refs(root, kind).set(name, orBranch(revision), condition);
+    }
+
+    @Override
+    public void deleteRef(RefKind kind, String name, RefCondition condition) {
+        new Refs(root, kind).delete(name, condition);
+    }
+
+    @Override
+    public Feed feed(@Nullable String branch, String pattern) {
+        return new BranchFeed(root, branch(branch), pattern, codec);
+    }
+
+    @Override
+    public Schema schemaOf(Descriptor type) {
+        return root.schemaOf(type);
+    }
+
+    @Override
+    public JsonCodec codec() {
+        return codec;
+    }
+}

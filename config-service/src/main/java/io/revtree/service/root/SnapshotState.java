@@ -1,0 +1,137 @@
+package io.revtree.service.root;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.FoundNode;
+import io.revtree.NodeNotFoundException;
+import io.revtree.PageRequest;
+import io.revtree.Schema;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.ChildSummary;
+import io.revtree.service.Page;
+import io.revtree.service.Place;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.ContentTag;
+import io.revtree.service.request.Search;
+import io.revtree.service.value.ValueFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The reads of one snapshot. Thread-safe. */
+class SnapshotState implements TreeState {
+
+    final ConfigRoot root;
+    final ConfigSnapshot snapshot;
+    final JsonCodec codec;
+
+    SnapshotState(ConfigRoot root, ConfigSnapshot snapshot, JsonCodec codec) {
+        this.root = root;
+        this.snapshot = snapshot;
+        this.codec = codec;
+    }
+
+    @Override
+    public Commit commit() {
+        return snapshot.commit();
+    }
+
+    @Override
+    public Schema schema() {
+        return snapshot.schema();
+    }
+
+    @Override
+    public Place place(String path) {
+        return Place.of(snapshot.get("/").getDescriptorForType(), snapshot.canonicalPath(path));
+    }
+
+    @Override
+    public boolean exists(String path) {
+        return snapshot.exists(path);
+    }
+
+    @Override
+    public Message get(String path, int depth) {
+        return snapshot.get(path, depth);
+    }
+
+    @Override
+    public ContentTag tag(String path, int depth) {
+        return new ContentTag(depth, snapshot.revision(path, depth));
+    }
+
+    @Override
+    public List<ChildSummary> children(String node) {
+        Place place = place(node);
+        if (place.isContainer()) {
+            return List.of();
+        }
+        boolean exists = snapshot.exists(node);
+        List<ChildSummary> children = new ArrayList<>();
+        for (FieldDescriptor field : place.type().getFields()) {
+            String below = place.path().field(field.getName()).toString();
+            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField() && isPlace(below)) {
+                long count = !exists ? 0 : field.isRepeated() ? snapshot.count(below) : snapshot.exists(below) ? 1 : 0;
+                children.add(new ChildSummary(field.getName(), field.isRepeated(), count));
+            }
+        }
+        return children;
+    }
+
+    private boolean isPlace(String path) {
+        try {
+            var unused = snapshot.canonicalPath(path);
+            return true;
+        } catch (NodeNotFoundException e) {
+            return false; // a plain field of the node
+        }
+    }
+
+    @Override
+    public long count(String container) {
+        return snapshot.count(container);
+    }
+
+    @Override
+    public Stream<String> keys(String container) {
+        return snapshot.keys(container);
+    }
+
+    @Override
+    public Page<String> keys(String container, PageRequest page) {
+        PageRequest oneMore = new PageRequest(page.after(), page.limit() + 1, page.beginning());
+        return Page.of(snapshot.keys(container, oneMore).stream(), page.limit());
+    }
+
+    @Override
+    public Stream<Message> list(String container, int depth) {
+        ConfigPath path = ConfigPath.parse(container);
+        return snapshot.keys(container).map(key -> snapshot.get(path.with(key).toString(), depth));
+    }
+
+    @Override
+    public Stream<FoundNode> find(Search search) {
+        ValueFilter filter = new ValueFilter(search.where(), snapshot.typesOf(search.pattern()), codec);
+        String after = search.after();
+        return (after == null ? snapshot.find(search.pattern()) : snapshot.findAfter(search.pattern(), after))
+                .filter(node -> filter.test(node.message()));
+    }
+
+    @Override
+    public Stream<Commit> log(@Nullable String path) {
+        return path == null ? snapshot.log() : snapshot.log(path);
+    }
+
+    @Override
+    public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
+        SortedMap<String, Commit> blame = isFirstParent ? snapshot.firstParentBlame(path) : snapshot.blame(path);
+        return hasCleared ? ClearedParts.addTo(blame, root, snapshot, path) : blame;
+    }
+}

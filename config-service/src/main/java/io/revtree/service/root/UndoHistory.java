@@ -1,0 +1,76 @@
+package io.revtree.service.root;
+
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commits that {@code undo} can take back at one place, newest first. An undo notes in its message which commit it
+ * took back and where. An undo is never taken back itself, also that of a neighbour in a list without keys. Used once.
+ */
+final class UndoHistory {
+
+    private static final Pattern MARK = Pattern.compile("^Undoes ([0-9a-f]{64}) at (/.*)$", Pattern.MULTILINE);
+
+    private final ConfigPath place;
+    private final Iterator<Commit> log;
+
+    /** The places below this one at which older commits are undone, by the ids of these commits. */
+    private final Map<String, List<ConfigPath>> undoneBelow = new HashMap<>();
+
+    /** Creates the history of a place from the commits that changed it, newest first. */
+    UndoHistory(ConfigPath place, Iterator<Commit> log) {
+        this.place = place;
+        this.log = log;
+    }
+
+    /** Returns the line by which the message of an undo tells later ones what is undone. */
+    static String mark(Commit undone, ConfigPath place) {
+        return "Undoes " + undone.id() + " at " + place;
+    }
+
+    /** Returns the next commit that is not undone at the whole place; null if there is none. */
+    @Nullable
+    Commit next() {
+        String skippedTo = null;
+        while (log.hasNext()) {
+            Commit commit = log.next();
+            undoneBelow.remove(commit.id().toString());
+            if (commit.id().toString().equals(skippedTo)) {
+                skippedTo = null;
+                continue;
+            }
+            Matcher mark = MARK.matcher(commit.message());
+            ConfigPath at = mark.find() ? ConfigPath.parse(mark.group(2)) : null;
+            if (at != null && place.startsWith(at)) {
+                skippedTo = skippedTo == null ? mark.group(1) : skippedTo;
+            } else if (at != null && at.startsWith(place)) {
+                undoneBelow
+                        .computeIfAbsent(mark.group(1), id -> new ArrayList<>())
+                        .add(at);
+            } else if (at == null && skippedTo == null) {
+                return commit;
+            }
+        }
+        if (skippedTo != null) {
+            throw Undoing.refusal(place + ": the commit that was undone last is not in the history, because it was"
+                    + " pruned or is on another branch; restore returns to any state");
+        }
+        return null;
+    }
+
+    /**
+     * Returns the places below at which commits before the one from {@link #next} are undone. The state before that
+     * commit still has their changes.
+     */
+    List<ConfigPath> undoneEarlier() {
+        return undoneBelow.values().stream().flatMap(List::stream).toList();
+    }
+}

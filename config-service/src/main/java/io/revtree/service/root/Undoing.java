@@ -1,0 +1,107 @@
+package io.revtree.service.root;
+
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.RequestException.Reason;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The edits of one undo: they take back the newest change of a place that is not undone yet. */
+final class Undoing implements Consumer<ConfigTransaction> {
+
+    private static final int SHORT_ID_DIGITS = 12;
+
+    private final ConfigRoot root;
+    private final ConfigSnapshot head;
+    private final String path;
+    private final @Nullable String message;
+    private @Nullable Commit undone;
+
+    /**
+     * Creates the edits for a transaction that begins at a state.
+     *
+     * @param message the message of the commit; null for one that names the undone commit
+     */
+    Undoing(ConfigRoot root, ConfigSnapshot head, String path, @Nullable String message) {
+        this.root = root;
+        this.head = head;
+        this.path = path;
+        this.message = message;
+    }
+
+    /** Returns the commit that the edits have taken back. */
+    Commit undone() {
+        return Objects.requireNonNull(undone);
+    }
+
+    @Override
+    public void accept(ConfigTransaction transaction) {
+        ConfigPath place = head.canonicalPath(path);
+        // The log of the root lacks commits that changed no value, and these must not be passed over in silence.
+        try (Stream<Commit> log = place.isRoot() ? head.log() : head.log(place.toString())) {
+            UndoHistory history = new UndoHistory(place, log.iterator());
+            for (Commit next = history.next(); next != null && next.sequence() > 0; next = history.next()) {
+                String before = next.parents().get(0).toString();
+                if (place.isRoot() && root.at(before).revision().equals(next.revision())) {
+                    throw changedNoValue(next);
+                }
+                transaction.restore(place.toString(), before);
+                history.undoneEarlier()
+                        .forEach(below -> transaction.restore(
+                                below.toString(), head.commit().id().toString()));
+                if (!transaction.revision("/", -1).equals(head.revision("/", -1))) {
+                    transaction.message((message == null ? "undo " + named(next) : message) + "\n\n"
+                            + UndoHistory.mark(next, place));
+                    undone = next;
+                    return;
+                }
+                // Either all that it did is undone at places below, or it stands for pruned commits.
+                if (followsPruned(next)) {
+                    throw refusal(path + ": the commit that changed it last was pruned");
+                }
+            }
+        }
+        throw refusal(path + ": nothing is left to undo; "
+                + (wasPruned() ? "older commits were pruned" : "it is as in the first commit of the tree"));
+    }
+
+    /** Returns whether commits right before one were pruned, so that the log attributes their changes to it. */
+    private boolean followsPruned(Commit commit) {
+        try (Stream<Commit> log = root.at(commit.id().toString()).log()) {
+            return log.skip(1).limit(1).noneMatch(kept -> kept.sequence() == commit.sequence() - 1);
+        }
+    }
+
+    private boolean wasPruned() {
+        try (Stream<Commit> log = head.log()) {
+            return log.count() <= head.commit().sequence();
+        }
+    }
+
+    private static RequestException changedNoValue(Commit commit) {
+        String what = commit.parents().size() > 1
+                ? "is a merge that changed no value"
+                : "changed only the schema, which a tree cannot give back";
+        return refusal("commit " + shortId(commit) + " " + what
+                + "; to take back an earlier change, name its place (undo PATH) or its commit (revert REV)");
+    }
+
+    static RequestException refusal(String problem) {
+        return new RequestException(Reason.NOTHING_TO_UNDO, problem);
+    }
+
+    private static String named(Commit commit) {
+        String what = commit.message().lines().findFirst().orElse("");
+        return shortId(commit) + (what.isEmpty() ? "" : ": " + what);
+    }
+
+    private static String shortId(Commit commit) {
+        return commit.id().toString().substring(0, SHORT_ID_DIGITS);
+    }
+}

@@ -1,0 +1,54 @@
+package io.revtree.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigView;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Each package of the service imports only those listed before it, and only the last one touches a tree. */
+class PackageOrderTest {
+
+    private static final String ROOT = "io.revtree.service.root";
+
+    private static final List<String> ORDER = List.of(
+            "io.revtree.service.request",
+            "io.revtree.service.value",
+            "io.revtree.service",
+            "io.revtree.service.json",
+            ROOT);
+
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("io.revtree.service");
+
+    private static Stream<JavaClass> usedBy(JavaClass type) {
+        return type.getDirectDependenciesFromSelf().stream()
+                .map(use -> use.getTargetClass().getBaseComponentType());
+    }
+
+    @Test
+    void aPackageImportsOnlyThoseListedBeforeIt() {
+        assertThat(CLASSES).isNotEmpty().allSatisfy(type -> {
+            int own = ORDER.indexOf(type.getPackageName());
+            assertThat(own).as("the place of %s", type.getName()).isNotNegative();
+            assertThat(usedBy(type).filter(used -> ORDER.indexOf(used.getPackageName()) > own))
+                    .as(type.getName())
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
+        assertThat(CLASSES.stream()
+                        .filter(type -> !type.getPackageName().equals(ROOT))
+                        .flatMap(PackageOrderTest::usedBy))
+                .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));
+    }
+}
