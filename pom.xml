@@ -67,6 +67,8 @@
     <version.commons-pool2>2.13.1</version.commons-pool2>
     <version.consul-client>1.12.1</version.consul-client>
     <version.errorprone-annotations>2.48.0</version.errorprone-annotations>
+    <!-- The newest one of which grpc-servlet-jakarta is to be had. All modules of gRPC must have one version. -->
+    <version.grpc>1.81.0</version.grpc>
     <version.gson>2.14.0</version.gson>
     <version.guava>33.6.0-jre</version.guava>
     <version.h2>2.4.240</version.h2>
@@ -96,7 +98,6 @@
     <version.asm>9.10.1</version.asm>
     <version.axe>4.6.3</version.axe>
     <version.assertj>3.27.7</version.assertj>
-    <version.grpc>1.82.2</version.grpc>
     <version.japicmp>0.27.0</version.japicmp>
     <version.jazzer>0.30.0</version.jazzer>
     <version.jmh>1.37</version.jmh>
@@ -242,6 +243,11 @@
         <version>${version.jetty}</version>
       </dependency>
       <dependency>
+        <groupId>org.eclipse.jetty.ee10</groupId>
+        <artifactId>jetty-ee10-servlet</artifactId>
+        <version>${version.jetty}</version>
+      </dependency>
+      <dependency>
         <groupId>org.eclipse.jetty.http2</groupId>
         <artifactId>jetty-http2-server</artifactId>
         <version>${version.jetty}</version>
@@ -305,6 +311,13 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
         <version>${version.protobuf}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${version.grpc}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
