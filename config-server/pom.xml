@@ -12,11 +12,13 @@
 
   <artifactId>config-server</artifactId>
   <name>Revtree server</name>
-  <description>The tree over HTTP.</description>
+  <description>The tree over HTTP and gRPC.</description>
 
   <properties>
     <!-- Javadoc reads the class path: this is not a module, and depends on modules. -->
     <legacyMode>true</legacyMode>
+    <!-- gRPC's classes carry annotations whose own classes are not needed. -->
+    <javac.lint>-Xlint:all,-classfile,-processing,-serial,-requires-automatic,-requires-transitive-automatic</javac.lint>
     <!-- The command line and the integration tests wait for this module. Two JVMs share its test classes. -->
     <forkCount>2</forkCount>
   </properties>
@@ -67,6 +69,27 @@
       <artifactId>jetty-http2-server</artifactId>
     </dependency>
     <dependency>
+      <!-- For gRPC alone. -->
+      <groupId>org.eclipse.jetty.ee10</groupId>
+      <artifactId>jetty-ee10-servlet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-servlet-jakarta</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-services</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-protobuf</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-stub</artifactId>
+    </dependency>
+    <dependency>
       <!-- For programs that use ServerMetrics. -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
@@ -95,20 +118,7 @@
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
-      <artifactId>grpc-okhttp</artifactId>
-      <version>${version.grpc}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-protobuf</artifactId>
-      <version>${version.grpc}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
-      <version>${version.grpc}</version>
+      <artifactId>grpc-netty</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -157,11 +167,8 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- For clients. The other files there are gRPC's own, which clients have from elsewhere. -->
+        <!-- For clients. -->
         <directory>src/main/proto</directory>
-        <includes>
-          <include>revtree/**</include>
-        </includes>
       </resource>
     </resources>
     <plugins>
