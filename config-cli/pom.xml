@@ -43,6 +43,7 @@
     <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>examples</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
@@ -131,6 +132,24 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- The demonstration shows the example network, whose schema and inventory are copied into this jar. -->
+        <directory>../examples/src/main/proto</directory>
+        <includes>
+          <include>access/network.proto</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../examples/src/main/resources</directory>
+        <includes>
+          <include>access/inventory.json</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- `revtree init` with .proto files: the compiler that built the sources, for the platform that it ran on. -->
@@ -191,15 +210,6 @@
               <finalName>revtree</finalName>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>all</shadedClassifierName>
-              <filters combine.children="append">
-                <filter>
-                  <!-- Of the examples the demonstration needs the files, not the classes. -->
-                  <artifact>io.revtree:examples</artifact>
-                  <includes>
-                    <include>access/**</include>
-                  </includes>
-                </filter>
-              </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
