@@ -133,6 +133,22 @@ class StartScriptIT {
     }
 
     @Test
+    void shortCommandsGetTheSerialCollectorAndTheServerTheDefaultOne() throws Exception {
+        assertThat(jvmFlags("log")).contains("-XX:+UseSerialGC");
+        assertThat(jvmFlags("serve")).contains("-XX:+UseG1GC");
+    }
+
+    private static String jvmFlags(String command) throws Exception {
+        String options = "-XX:+PrintCommandLineFlags -XX:+AlwaysActAsServerClassMachine";
+        return ProgramRun.of(
+                        folder,
+                        List.of("./revtree", command, "--help"),
+                        Map.of("JAVA_HOME", System.getProperty("java.home"), "REVTREE_JAVA_OPTS", options))
+                .succeeds()
+                .out();
+    }
+
+    @Test
     void laterCallsUseTheArchive() throws Exception {
         assertThat(archiveIsUsed()).isTrue();
         assertThat(archiveIsUsed()).isTrue();
