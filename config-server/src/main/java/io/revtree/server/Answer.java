@@ -5,7 +5,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /** The result of a {@link Route}: a {@link Reply} that the server sends, or a response that the route sends itself. */
-sealed interface Answer permits Reply, Answer.Direct {
+public sealed interface Answer permits Reply, Answer.Direct {
 
     /** A response that needs the connection, such as a stream of events. */
     @FunctionalInterface

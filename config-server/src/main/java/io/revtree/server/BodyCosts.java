@@ -7,6 +7,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.server.http.TreeUrl;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import java.io.IOException;

@@ -1,17 +1,23 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
+import io.revtree.server.http.ValueForm;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.json.TreeJson;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Objects;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** A request in the terms of the API. Used by one thread. */
-final class Call {
+public final class Call {
 
     private final Request request;
     private final Caller caller;
@@ -19,6 +25,8 @@ final class Call {
     private final BodyLimit bodyLimit;
     private final MemoryBudget.Share memory;
     private @Nullable RequestBody body;
+    private @Nullable TreeService tree;
+    private @Nullable TreeHead head;
 
     Call(Request request, Caller caller, BodyLimit bodyLimit, MemoryBudget.Share memory) {
         this(request, caller, Parameters.parse(request.getHttpURI().getQuery()), bodyLimit, memory);
@@ -38,41 +46,69 @@ final class Call {
         return new Call(request, caller, others, bodyLimit, memory);
     }
 
-    Request request() {
+    public Request request() {
         return request;
     }
 
-    Caller caller() {
+    public Caller caller() {
         return caller;
     }
 
-    Parameters parameters() {
+    /** Gives the call the service of its caller. */
+    void serve(TreeService service) {
+        tree = service;
+    }
+
+    /** Returns the tree as the caller sees it. */
+    public TreeService tree() {
+        return Objects.requireNonNull(tree);
+    }
+
+    /** Returns the state that the parameter {@code at} names; by default the newest one. */
+    public TreeState state() {
+        return tree().at(parameters.text("at"));
+    }
+
+    /** Returns the newest state of the branch that the parameter {@code branch} names. The store is asked once. */
+    public TreeHead head() {
+        if (head == null) {
+            head = tree().head(parameters.text("branch"));
+        }
+        return head;
+    }
+
+    /** Returns a writer for the answer, with nodes in the form that the client wants. */
+    public TreeJson json() {
+        return ValueForm.of(request).json(tree());
+    }
+
+    public Parameters parameters() {
         return parameters;
     }
 
-    String method() {
+    public String method() {
         return request.getMethod();
     }
 
     /** Returns the path as it was sent, with its escapes. */
-    String path() {
+    public String path() {
         String path = request.getHttpURI().getPath();
         return path == null ? "/" : path;
     }
 
     /** Returns the name or the revision behind a place in the path, decoded; empty if there is none. */
-    String nameBelow(String place) {
+    public String nameBelow(String place) {
         String rest = path().substring(place.length());
         return rest.isEmpty() ? "" : URLDecoder.decode(rest.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** Returns a URL of this server, which begins with a slash, as the client must write it. */
-    String link(String url) {
+    public String link(String url) {
         return PathPrefix.of(request) + url;
     }
 
     @Nullable
-    String header(String name) {
+    public String header(String name) {
         return request.getHeaders().get(name);
     }
 
@@ -105,6 +141,12 @@ final class Call {
         body.run();
     }
 
+    /** Returns the media type of the body, without its parameters; empty if the request names none. */
+    String bodyType() {
+        String given = header(HttpHeader.CONTENT_TYPE.asString());
+        return given == null ? "" : given.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    }
+
     /**
      * Returns the body as text.
      *
@@ -113,8 +155,7 @@ final class Call {
      */
     String body(String type) {
         String given = header(HttpHeader.CONTENT_TYPE.asString());
-        String bare = given == null ? "" : given.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
-        if (!bare.equals(type)) {
+        if (!bodyType().equals(type)) {
             throw new HttpFault(
                     415,
                     FaultKind.INVALID,

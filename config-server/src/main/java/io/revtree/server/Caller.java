@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * @param byCookie whether a cookie proves this, which browsers also send with requests of other pages
  * @param login returns whether the login that proves this still holds
  */
-record Caller(String name, Role role, boolean byCookie, BooleanSupplier login) {
+public record Caller(String name, Role role, boolean byCookie, BooleanSupplier login) {
 
     /** Creates a caller whose login ends with the server. */
     Caller(String name, Role role, boolean byCookie) {

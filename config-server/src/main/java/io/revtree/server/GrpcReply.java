@@ -6,6 +6,7 @@ import io.revtree.Conflict;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.UnknownCommitException;
+import io.revtree.server.http.Problem;
 import io.revtree.server.wire.StatusProtos;
 import io.revtree.v1.TreeProtos;
 import java.nio.ByteBuffer;

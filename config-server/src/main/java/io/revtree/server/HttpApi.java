@@ -1,6 +1,8 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
+import io.revtree.server.http.Problem;
+import io.revtree.server.http.ValueForm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -82,7 +84,7 @@ final class HttpApi extends Handler.Abstract {
         this.readiness = new Readiness(tree.root());
         this.metrics = metrics;
         Committer committer = new Committer(tree);
-        this.routes = new Routes(tree, committer, login, watches, store, metrics);
+        this.routes = new Routes(login, watches, store, metrics);
         this.grpc = new GrpcApi(costs, new GrpcTree(tree, committer, watches), new GrpcReflection(tree), longReplies);
     }
 
@@ -171,6 +173,7 @@ final class HttpApi extends Handler.Abstract {
             if (GrpcReply.isFor(call.request())) {
                 grpc.answer(call, response, callback);
             } else {
+                call.serve(tree.service().as(call.caller().name()));
                 call.reserve(costs.ofJson(call));
                 Answer answer = routes.find(call.method(), path).handler().apply(call);
                 if (answer instanceof Reply reply) {
@@ -249,7 +252,13 @@ final class HttpApi extends Handler.Abstract {
             default -> status < 500 ? FaultKind.INVALID : FaultKind.INTERNAL;
         };
         String message = String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE));
-        send(Problem.of(new HttpFault(status, kind, message), tree.json()), request, response, callback);
+        send(
+                Problem.of(
+                        new HttpFault(status, kind, message),
+                        ValueForm.of(request).json(tree.service())),
+                request,
+                response,
+                callback);
         return true;
     }
 
@@ -283,7 +292,7 @@ final class HttpApi extends Handler.Abstract {
         UnreadBody.announceClose(request, response);
         site.share(request, response);
         try {
-            Reply reply = Problem.of(fault, tree.json());
+            Reply reply = Problem.of(fault, ValueForm.of(request).json(tree.service()));
             if (reply.status() == 500) {
                 LOG.warn(
                         "{} {} failed",

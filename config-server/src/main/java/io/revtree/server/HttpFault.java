@@ -4,7 +4,7 @@ import io.revtree.FaultKind;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown for a request that the server itself refuses, with the status of the response. */
-final class HttpFault extends RuntimeException {
+public final class HttpFault extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -12,22 +12,22 @@ final class HttpFault extends RuntimeException {
     private final FaultKind kind;
     private @Nullable String allowed;
 
-    HttpFault(int status, FaultKind kind, String message) {
+    public HttpFault(int status, FaultKind kind, String message) {
         this(status, kind, message, null);
     }
 
-    HttpFault(int status, FaultKind kind, String message, @Nullable Throwable cause) {
+    public HttpFault(int status, FaultKind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.status = status;
         this.kind = kind;
     }
 
-    static HttpFault badRequest(String message) {
+    public static HttpFault badRequest(String message) {
         return new HttpFault(400, FaultKind.INVALID, message);
     }
 
     /** Returns the fault for a method that a resource does not have, with those that it has. */
-    static HttpFault notAllowed(String method, String allowed) {
+    public static HttpFault notAllowed(String method, String allowed) {
         HttpFault fault = new HttpFault(405, FaultKind.INVALID, method + " is not known here; there are " + allowed);
         fault.allowed = allowed.replace("GET", "GET, HEAD");
         return fault;
@@ -35,15 +35,15 @@ final class HttpFault extends RuntimeException {
 
     /** Returns the value of the header {@code Allow}; null unless the method was refused. */
     @Nullable
-    String allowed() {
+    public String allowed() {
         return allowed;
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 
-    FaultKind kind() {
+    public FaultKind kind() {
         return kind;
     }
 }

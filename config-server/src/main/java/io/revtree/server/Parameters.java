@@ -3,12 +3,15 @@ package io.revtree.server;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.FaultKind;
+import io.revtree.PageRequest;
+import io.revtree.service.FirstChanges;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Parameters in the query of a URL. A parameter that no resource has asked for is refused, so that a misspelt
  * {@code dry_run} makes no commit. Not thread-safe.
  */
-final class Parameters {
+public final class Parameters {
 
     private static final int ITEMS = 100;
     private static final int ITEMS_MAX = 1_000;
@@ -69,7 +72,7 @@ final class Parameters {
     }
 
     /** Returns all values of a parameter. */
-    List<String> all(String name) {
+    public List<String> all(String name) {
         known.add(name);
         return values.getOrDefault(name, List.of());
     }
@@ -81,7 +84,7 @@ final class Parameters {
 
     /** Returns the value of a parameter; null if it is not given. */
     @Nullable
-    String text(String name) {
+    public String text(String name) {
         List<String> given = all(name);
         if (given.size() > 1) {
             throw HttpFault.badRequest("the parameter " + name + " is given twice");
@@ -90,7 +93,7 @@ final class Parameters {
     }
 
     /** Returns the value of a parameter that must be given. */
-    String required(String name) {
+    public String required(String name) {
         String value = text(name);
         if (value == null || value.isEmpty()) {
             throw HttpFault.badRequest("the parameter " + name + " is missing");
@@ -99,7 +102,7 @@ final class Parameters {
     }
 
     /** Returns whether a parameter is {@code true}, or given without a value. */
-    boolean flag(String name) {
+    public boolean flag(String name) {
         String value = text(name);
         if (value == null || value.equals("false")) {
             return false;
@@ -111,7 +114,7 @@ final class Parameters {
     }
 
     /** Returns the number that a parameter gives, or else a default. */
-    int number(String name, int otherwise, int min, int max) {
+    public int number(String name, int otherwise, int min, int max) {
         String value = text(name);
         if (value == null) {
             return otherwise;
@@ -128,13 +131,25 @@ final class Parameters {
     }
 
     /** Returns the levels of children that {@code depth} asks for: 0 by default, -1 for {@code all}. */
-    int depth() {
+    public int depth() {
         return "all".equals(text("depth")) ? -1 : number("depth", 0, -1, Integer.MAX_VALUE);
     }
 
     /** Returns how many items a page has. */
-    int limit() {
+    public int limit() {
         return number("limit", ITEMS, 1, ITEMS_MAX);
+    }
+
+    /** Returns the page of a container that {@code after}, {@code limit} and {@code begins} ask for. */
+    public PageRequest page() {
+        return new PageRequest(text("after"), limit(), Objects.requireNonNullElse(text("begins"), ""));
+    }
+
+    /** Returns how many changes an answer shows: as many as {@code changes} says, which can be {@code all}. */
+    public int changesMax() {
+        return "all".equals(text("changes"))
+                ? Integer.MAX_VALUE
+                : number("changes", FirstChanges.STANDARD_MAX, 0, Integer.MAX_VALUE);
     }
 
     /**
@@ -142,7 +157,7 @@ final class Parameters {
      *
      * @throws HttpFault if there is one; it names those that exist
      */
-    void refuseOthers() {
+    public void refuseOthers() {
         for (String name : values.keySet()) {
             if (!known.contains(name)) {
                 throw HttpFault.badRequest("there is no parameter " + name + " here"

@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import com.google.gson.stream.JsonWriter;
+import io.revtree.Commit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -18,28 +19,37 @@ import org.jspecify.annotations.Nullable;
  * @param type the media type of the content; null if there is none
  * @param content writes the content
  */
-record Reply(
+public record Reply(
         int status, Map<String, String> headers, @Nullable String type, Content content) implements Answer {
 
-    static final String JSON = "application/json";
+    public static final String JSON = "application/json";
 
     /** Writes the content of a response. */
     @FunctionalInterface
-    interface Content {
+    public interface Content {
         void write(OutputStream out) throws IOException;
     }
 
     /** Writes JSON. */
     @FunctionalInterface
-    interface JsonContent {
+    public interface JsonContent {
         void write(JsonWriter out) throws IOException;
     }
 
-    static Reply json(JsonContent content) {
+    public static Reply json(JsonContent content) {
         return json(200, JSON, content);
     }
 
-    static Reply json(int status, String type, JsonContent content) {
+    /** Returns a JSON object with some members. */
+    public static Reply object(JsonContent members) {
+        return json(out -> {
+            out.beginObject();
+            members.write(out);
+            out.endObject();
+        });
+    }
+
+    public static Reply json(int status, String type, JsonContent content) {
         return new Reply(status, Map.of(), type, stream -> {
             Writer writer = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
             JsonWriter out = new JsonWriter(writer);
@@ -49,21 +59,31 @@ record Reply(
         });
     }
 
-    static Reply text(String type, String text) {
+    public static Reply text(String type, String text) {
         return new Reply(200, Map.of(), type, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static Reply empty(int status) {
+    public static Reply empty(int status) {
         return new Reply(status, Map.of(), null, out -> {});
     }
 
-    Reply with(String header, String value) {
+    public Reply with(String header, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
         return new Reply(status, more, type, content);
     }
 
-    Reply with(int otherStatus) {
+    /** Returns this reply with an entity tag, which gets its quotes here. */
+    public Reply tagged(String tag) {
+        return with("ETag", '"' + tag + '"');
+    }
+
+    /** Returns this reply with the commit that it shows. */
+    public Reply showing(Commit commit) {
+        return with("Revtree-Commit", commit.id().toString());
+    }
+
+    public Reply with(int otherStatus) {
         return new Reply(otherStatus, headers, type, content);
     }
 }

@@ -5,6 +5,14 @@ import static io.revtree.server.Role.READ;
 import static io.revtree.server.Role.WRITE;
 
 import io.revtree.FaultKind;
+import io.revtree.server.resource.CallerResource;
+import io.revtree.server.resource.CommitsResource;
+import io.revtree.server.resource.HistoryResource;
+import io.revtree.server.resource.OpenApi;
+import io.revtree.server.resource.RefsResource;
+import io.revtree.server.resource.SchemaResource;
+import io.revtree.server.resource.StateResource;
+import io.revtree.server.resource.TreeResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -25,46 +33,39 @@ final class Routes {
 
     private final List<Route> all;
 
-    Routes(
-            ServedTree tree,
-            Committer committer,
-            LoginResource login,
-            WatchResource watches,
-            StoreResource store,
-            @Nullable ServerMetrics metrics) {
-        HistoryResource history = new HistoryResource(tree);
-        MergeResource merges = new MergeResource(tree, committer);
-        TreeResource nodes = new TreeResource(tree, committer);
-        CommitsResource commits = new CommitsResource(tree, committer);
-        RefsResource tags = RefsResource.tags(tree.root());
-        RefsResource branches = RefsResource.branches(tree.root());
+    Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable ServerMetrics metrics) {
         all = new ArrayList<>(List.of(
-                new Route("GET", "/v1/tree/*", READ, nodes::reply),
-                new Route("PUT", "/v1/tree/*", WRITE, nodes::reply),
-                new Route("PATCH", "/v1/tree/*", WRITE, nodes::reply),
-                new Route("POST", "/v1/tree/*", WRITE, nodes::reply),
-                new Route("DELETE", "/v1/tree/*", WRITE, nodes::reply),
-                new Route("GET", "/v1/schema", READ, new SchemaResource(tree)::reply),
-                new Route("GET", "/v1/find", READ, history::find),
-                new Route("GET", "/v1/log", READ, history::log),
-                new Route("GET", "/v1/diff", READ, history::diff),
-                new Route("GET", "/v1/blame", READ, history::blame),
-                new Route("GET", "/v1/commits/*", READ, commits::reply),
-                new Route("GET", "/v1/transactions/*", READ, call -> CallerResource.transaction(tree, call)),
-                new Route("POST", "/v1/commits", WRITE, commits::reply),
-                new Route("POST", "/v1/merge", WRITE, call -> merges.reply(call, "merge")),
-                new Route("POST", "/v1/revert", WRITE, call -> merges.reply(call, "revert")),
-                new Route("POST", "/v1/cherry-pick", WRITE, call -> merges.reply(call, "cherry-pick")),
-                new Route("POST", "/v1/restore", WRITE, call -> merges.reply(call, "restore")),
-                new Route("GET", "/v1/tags/*", READ, tags::reply),
-                new Route("PUT", "/v1/tags/*", WRITE, tags::reply),
-                new Route("DELETE", "/v1/tags/*", WRITE, tags::reply),
-                new Route("GET", "/v1/branches/*", READ, branches::reply),
-                new Route("PUT", "/v1/branches/*", WRITE, branches::reply),
-                new Route("DELETE", "/v1/branches/*", WRITE, branches::reply),
+                new Route("GET", "/v1/tree/*", READ, TreeResource::get),
+                new Route("PUT", "/v1/tree/*", WRITE, TreeResource::put),
+                new Route("PATCH", "/v1/tree/*", WRITE, TreeResource::patch),
+                new Route("POST", "/v1/tree/*", WRITE, TreeResource::add),
+                new Route("DELETE", "/v1/tree/*", WRITE, TreeResource::remove),
+                new Route("GET", "/v1/state", READ, StateResource::state),
+                new Route("GET", "/v1/exists", READ, StateResource::exists),
+                new Route("GET", "/v1/keys", READ, StateResource::keys),
+                new Route("GET", "/v1/find", READ, StateResource::find),
+                new Route("GET", "/v1/schema", READ, SchemaResource::reply),
+                new Route("GET", "/v1/log", READ, HistoryResource::log),
+                new Route("GET", "/v1/diff", READ, HistoryResource::diff),
+                new Route("GET", "/v1/blame", READ, HistoryResource::blame),
+                new Route("GET", "/v1/commits/*", READ, HistoryResource::commit),
+                new Route("GET", "/v1/transactions/*", READ, HistoryResource::transaction),
+                new Route("POST", "/v1/commits", WRITE, CommitsResource::commit),
+                new Route("POST", "/v1/merge", WRITE, CommitsResource::merge),
+                new Route("POST", "/v1/revert", WRITE, CommitsResource::revert),
+                new Route("POST", "/v1/cherry-pick", WRITE, CommitsResource::cherryPick),
+                new Route("POST", "/v1/restore", WRITE, CommitsResource::restore),
+                new Route("POST", "/v1/undo", WRITE, CommitsResource::undo),
+                new Route("GET", "/v1/tags/*", READ, RefsResource.TAGS::get),
+                new Route("PUT", "/v1/tags/*", WRITE, RefsResource.TAGS::set),
+                new Route("DELETE", "/v1/tags/*", WRITE, RefsResource.TAGS::delete),
+                new Route("GET", "/v1/branches/*", READ, RefsResource.BRANCHES::get),
+                new Route("PUT", "/v1/branches/*", WRITE, RefsResource.BRANCHES::set),
+                new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
+                new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
                 new Route("GET", "/v1/watch", READ, call ->
                         (Answer.Direct) (response, callback) -> watches.open(call, response, callback)),
-                new Route("GET", "/v1/caller", READ, call -> CallerResource.caller(tree, call)),
+                new Route("GET", "/v1/caller", READ, CallerResource::caller),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),
                 new Route("GET", "/v1/openapi.json", READ, OpenApi::reply),

@@ -6,6 +6,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Schema;
 import io.revtree.json.JsonCodec;
+import io.revtree.service.root.RootService;
 
 /** The tree as requests see it: the state and the branch that they name, and the JSON of its schema. Thread-safe. */
 final class ServedTree {
@@ -16,12 +17,18 @@ final class ServedTree {
     private final ConfigRoot root;
     private final CommitOptions options;
     private final TreeJson json;
+    private final RootService service;
 
     /** @param isStrict whether edits of READ_ONLY fields are refused */
     ServedTree(ConfigRoot root, boolean isStrict) {
         this.root = root;
+        this.service = new RootService(root, isStrict);
         this.options = isStrict ? CommitOptions.standard().strict() : CommitOptions.standard();
         this.json = new TreeJson(JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes));
+    }
+
+    RootService service() {
+        return service;
     }
 
     ConfigRoot root() {

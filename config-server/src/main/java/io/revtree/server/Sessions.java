@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Logins of browsers: a cookie for each, which the page gets for a token or for the code that the command line prints.
  * They end when the user logs out, with the token, or else with the server. Thread-safe.
  */
-final class Sessions implements Login {
+public final class Sessions implements Login {
 
     /** Attribute of a request whose caller is known by a session. */
     private static final String IN_SESSION = Sessions.class.getName();
@@ -67,7 +67,7 @@ final class Sessions implements Login {
     }
 
     /** Returns whether the caller is known by the cookie of a session, and can therefore log out. */
-    static boolean isInSession(Call call) {
+    public static boolean isInSession(Call call) {
         return call.request().getAttribute(IN_SESSION) != null;
     }
 

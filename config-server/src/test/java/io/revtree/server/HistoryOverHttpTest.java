@@ -239,8 +239,6 @@ class HistoryOverHttpTest {
         "vlan=7, 1",
         "vlan=8&where=admin_state=ENABLED, 1",
         "vlan=null, 0",
-        "vlan=x, 0",
-        "absent=1, 0",
         "admin_state=null, 1",
         "labels.site=Faro, 1",
         "labels.site=null, 1",

@@ -105,7 +105,7 @@ class OpenApiTest {
     }
 
     private static JsonObject read() {
-        try (InputStream in = Objects.requireNonNull(OpenApi.class.getResourceAsStream("openapi.json"))) {
+        try (InputStream in = Objects.requireNonNull(Routes.class.getResourceAsStream("openapi.json"))) {
             return JsonParser.parseReader(new InputStreamReader(in, StandardCharsets.UTF_8))
                     .getAsJsonObject();
         } catch (IOException e) {
@@ -173,8 +173,6 @@ class OpenApiTest {
         Set<String> routes = Stream.concat(
                         Routes.OPEN.stream(),
                         new Routes(
-                                        tree,
-                                        new Committer(tree),
                                         new LoginResource(new Sessions()),
                                         new WatchResource(tree),
                                         new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),

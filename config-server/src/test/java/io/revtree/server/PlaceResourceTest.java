@@ -8,7 +8,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.examples.access.Device;
 import io.revtree.json.JsonCodec;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The description of a place that the server gives to forms. */
@@ -40,15 +39,23 @@ class PlaceResourceTest {
 
     @Test
     void everyFieldAcceptsItsExample() {
-        for (Descriptor type : List.of(
-                Device.getDescriptor(),
-                PageSchema.SCHEMA.root().findFieldByName("cables").getMessageType())) {
-            JsonCodec codec = new JsonCodec(type, PageSchema.SCHEMA.anyTypes());
-            for (FieldDescriptor field : type.getFields()) {
-                String text = "{\"" + field.getName() + "\": " + ExampleValues.of(field) + "}";
+        try (ServedNetwork network = new ServedNetwork();
+                ServedNetwork site = PageSchema.serve()) {
+            assertExamplesFit(json(network.get("/v1/schema?path=/devices")), Device.getDescriptor());
+            assertExamplesFit(
+                    json(site.get("/v1/schema?path=/cables")),
+                    PageSchema.SCHEMA.root().findFieldByName("cables").getMessageType());
+        }
+    }
 
-                assertThat(codec.read(text, type).getAllFields()).as(text).containsKey(field);
-            }
+    private static void assertExamplesFit(JsonObject place, Descriptor type) {
+        JsonCodec codec = new JsonCodec(type, PageSchema.SCHEMA.anyTypes());
+        for (FieldDescriptor field : type.getFields()) {
+            JsonObject described =
+                    place.getAsJsonArray("fields").get(field.getIndex()).getAsJsonObject();
+            String text = "{\"" + field.getName() + "\": " + described.get("example") + "}";
+
+            assertThat(codec.read(text, type).getAllFields()).as(text).containsKey(field);
         }
     }
 }

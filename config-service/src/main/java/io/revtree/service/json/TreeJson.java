@@ -16,6 +16,7 @@ import io.revtree.service.Outcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writer of the JSON of answers. Each message is written by its own schema. Thread-safe. */
@@ -29,16 +30,29 @@ public final class TreeJson {
         JSON
     }
 
-    private final JsonCodec codec;
+    /** The form of the nodes in answers. */
+    @FunctionalInterface
+    public interface NodeWriter {
+
+        /** Writes a node as one JSON value. */
+        void write(JsonWriter out, Message node) throws IOException;
+    }
+
+    private final NodeWriter nodes;
 
     /** Creates a writer for the messages that a codec knows. */
     public TreeJson(JsonCodec codec) {
-        this.codec = codec;
+        this((out, node) -> out.jsonValue(codec.line(node)));
+    }
+
+    /** Creates a writer with another form of nodes, which is as thread-safe as that. */
+    public TreeJson(NodeWriter nodes) {
+        this.nodes = nodes;
     }
 
     /** Writes a node. */
     public void node(JsonWriter out, Message message) throws IOException {
-        out.jsonValue(codec.line(message));
+        nodes.write(out, message);
     }
 
     /** Writes a node as a member, unless it is null. */
@@ -63,6 +77,15 @@ public final class TreeJson {
         out.endObject();
     }
 
+    /** Writes an object of commits by names. */
+    public static void commits(JsonWriter out, Map<String, Commit> commits) throws IOException {
+        out.beginObject();
+        for (Map.Entry<String, Commit> each : commits.entrySet()) {
+            commit(out.name(each.getKey()), each.getValue());
+        }
+        out.endObject();
+    }
+
     /** Writes the members of a commit into an open object. */
     public static void commitMembers(JsonWriter out, Commit commit) throws IOException {
         out.name("id").value(commit.id().toString());
@@ -71,6 +94,8 @@ public final class TreeJson {
         out.name("message").value(commit.message());
         out.name("time").value(commit.time().toString());
         out.name("sequence").value(commit.sequence());
+        out.name("revision").value(commit.revision().toString());
+        out.name("transaction").value(commit.transactionId().toString());
     }
 
     /** Writes the members of an outcome into an open object. */
@@ -183,7 +208,8 @@ public final class TreeJson {
         out.endArray();
     }
 
-    private static void texts(JsonWriter out, String name, List<String> texts) throws IOException {
+    /** Writes a list of texts as a member. */
+    public static void texts(JsonWriter out, String name, List<String> texts) throws IOException {
         out.name(name).beginArray();
         for (String text : texts) {
             out.value(text);

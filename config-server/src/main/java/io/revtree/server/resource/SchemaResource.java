@@ -1,8 +1,11 @@
-package io.revtree.server;
+package io.revtree.server.resource;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.schema.SchemaText;
+import io.revtree.server.Call;
+import io.revtree.server.HttpFault;
+import io.revtree.server.Reply;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
@@ -11,7 +14,7 @@ import org.eclipse.jetty.http.HttpHeader;
  * The schema of the tree: {@code GET /v1/schema}. As .proto text, as a descriptor set, or with {@code path} what it says
  * of one place.
  */
-final class SchemaResource {
+public final class SchemaResource {
 
     private static final String TEXT = "proto";
     private static final String SET = "descriptor-set";
@@ -30,19 +33,13 @@ final class SchemaResource {
             Reply.JSON,
             PLACE);
 
-    private final ServedTree tree;
-    private final PlaceResource places;
+    private SchemaResource() {}
 
-    SchemaResource(ServedTree tree) {
-        this.tree = tree;
-        this.places = new PlaceResource(tree);
-    }
-
-    Reply reply(Call call) {
+    public static Reply reply(Call call) {
         Reply reply = switch (format(call)) {
             case TEXT -> text(call);
             case SET -> set(call);
-            case PLACE -> places.reply(call);
+            case PLACE -> PlaceResource.reply(call);
             default -> throw HttpFault.badRequest("the format is proto, descriptor-set or json");
         };
         return reply.with("Vary", HttpHeader.ACCEPT.asString());
@@ -64,8 +61,8 @@ final class SchemaResource {
                 .orElse(TEXT);
     }
 
-    private Reply text(Call call) {
-        Schema schema = tree.state(call).schema();
+    private static Reply text(Call call) {
+        Schema schema = call.state().schema();
         List<String> names = call.parameters().all("name");
         boolean isAll = call.parameters().flag("all");
         call.parameters().refuseOthers();
@@ -74,8 +71,8 @@ final class SchemaResource {
         return Reply.text("text/plain; charset=utf-8", SchemaText.joined(isAll ? text.all() : text.of(wanted)));
     }
 
-    private Reply set(Call call) {
-        Schema schema = tree.state(call).schema();
+    private static Reply set(Call call) {
+        Schema schema = call.state().schema();
         call.parameters().refuseOthers();
         return new Reply(200, Map.of(), "application/protobuf", schema.files()::writeTo);
     }

@@ -1,15 +1,17 @@
-package io.revtree.server;
+package io.revtree.server.resource;
 
-import io.revtree.TransactionId;
+import io.revtree.server.Call;
+import io.revtree.server.Reply;
+import io.revtree.server.Sessions;
 import java.util.Locale;
 
 /** The sender of a request: {@code GET /v1/caller}. */
-final class CallerResource {
+public final class CallerResource {
 
     private CallerResource() {}
 
     /** Answers who sends the request, what the caller may do, and which branch the tree is. */
-    static Reply caller(ServedTree tree, Call call) {
+    public static Reply caller(Call call) {
         call.parameters().refuseOthers();
         return Reply.json(out -> out.beginObject()
                 .name("name")
@@ -19,15 +21,7 @@ final class CallerResource {
                 .name("session")
                 .value(Sessions.isInSession(call))
                 .name("branch")
-                .value(tree.root().name())
+                .value(call.tree().branch())
                 .endObject());
-    }
-
-    static Reply transaction(ServedTree tree, Call call) {
-        call.parameters().refuseOthers();
-        String id = call.path().substring(call.path().lastIndexOf('/') + 1);
-        boolean hasLanded = tree.root().landed(TransactionId.parse(id));
-        return Reply.json(
-                out -> out.beginObject().name("committed").value(hasLanded).endObject());
     }
 }

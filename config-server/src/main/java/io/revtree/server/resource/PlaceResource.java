@@ -1,32 +1,30 @@
-package io.revtree.server;
+package io.revtree.server.resource;
 
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
-import io.revtree.ConfigSnapshot;
-import io.revtree.NodeNotFoundException;
 import io.revtree.options.Access;
+import io.revtree.server.Call;
+import io.revtree.server.Reply;
+import io.revtree.service.ChildSummary;
+import io.revtree.service.TreeState;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Schema information for a path: {@code GET /v1/schema?path=}, for programs that build forms and tables. */
 final class PlaceResource {
 
-    private final ServedTree tree;
+    private PlaceResource() {}
 
-    PlaceResource(ServedTree tree) {
-        this.tree = tree;
-    }
-
-    Reply reply(Call call) {
-        ConfigSnapshot state = tree.state(call);
+    static Reply reply(Call call) {
+        TreeState state = call.state();
         String given = call.parameters().text("path");
         call.parameters().refuseOthers();
-        ConfigPath path = state.canonicalPath(given == null ? "/" : given);
+        ConfigPath path = state.place(given == null ? "/" : given).path();
+        List<ChildSummary> children = state.children(path.toString());
         FieldAnnotations annotations = new FieldAnnotations(state.schema());
         Declaration declared = Declaration.of(state.schema().root(), annotations, path);
         return Reply.json(out -> {
@@ -38,26 +36,22 @@ final class PlaceResource {
             if (declared.list() != null) {
                 out.name("list").value(declared.list().toString());
             }
-            List<FieldDescriptor> children = new ArrayList<>();
             out.name("fields").beginArray();
             for (FieldDescriptor field : declared.type().getFields()) {
-                if (!declared.isContainer() && isChild(state, path, field)) {
-                    children.add(field);
-                } else {
+                if (children.stream().noneMatch(child -> child.name().equals(field.getName()))) {
                     field(out, field, declared.key().contains(field.getName()), annotations.access(field));
                 }
             }
             out.endArray();
             out.name("children").beginArray();
-            for (FieldDescriptor child : children) {
-                String place = path.field(child.getName()).toString();
+            for (ChildSummary child : children) {
                 out.beginObject();
-                out.name("name").value(child.getName());
-                out.name("container").value(child.isRepeated());
-                if (child.isRepeated()) {
-                    out.name("count").value(state.exists(path.toString()) ? state.count(place) : 0);
+                out.name("name").value(child.name());
+                out.name("container").value(child.isContainer());
+                if (child.isContainer()) {
+                    out.name("count").value(child.count());
                 } else {
-                    out.name("set").value(state.exists(place));
+                    out.name("set").value(child.count() > 0);
                 }
                 out.endObject();
             }
@@ -97,18 +91,6 @@ final class PlaceResource {
                 above = above.with(segment);
             }
             return current;
-        }
-    }
-
-    private static boolean isChild(ConfigSnapshot state, ConfigPath path, FieldDescriptor field) {
-        if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE || field.isMapField()) {
-            return false;
-        }
-        try {
-            var unused = state.canonicalPath(path.field(field.getName()).toString());
-            return true;
-        } catch (NodeNotFoundException e) {
-            return false; // a plain field of the node
         }
     }
 

@@ -1,4 +1,4 @@
-package io.revtree.server;
+package io.revtree.server.resource;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;

@@ -1,0 +1,142 @@
+package io.revtree.server.resource;
+
+import com.google.gson.stream.JsonWriter;
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.TransactionId;
+import io.revtree.server.Call;
+import io.revtree.server.Parameters;
+import io.revtree.server.Reply;
+import io.revtree.server.http.TreeUrl;
+import io.revtree.service.Comparison;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Page;
+import io.revtree.service.TreeState;
+import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.DiffRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Reads of the history: {@code log}, one commit, {@code diff}, {@code blame}, and the fate of a transaction. */
+public final class HistoryResource {
+
+    /** Greatest number of changes for each commit of a log. */
+    private static final int CHANGES_MAX = 100;
+
+    private HistoryResource() {}
+
+    /** Answers with the commits up to {@code at} that changed {@code path}, newest first. */
+    public static Reply log(Call call) {
+        int shown = call.parameters().number("changes", 0, 0, CHANGES_MAX);
+        TreeState state = call.state();
+        String path = call.parameters().text("path");
+        int limit = call.parameters().limit();
+        call.parameters().refuseOthers();
+        Page<Commit> page = Page.of(state.log(path), limit);
+        if (page.items().isEmpty() && path != null) {
+            var unused = state.place(path); // a path that cannot be is a fault, not an empty log
+        }
+        List<List<ConfigChange>> changes = shown == 0
+                ? List.of()
+                : page.items().stream()
+                        .map(commit -> call.tree().summary(commit, path, shown))
+                        .toList();
+        TreeJson json = call.json();
+        return Reply.object(out -> {
+            out.name("commits").beginArray();
+            for (int i = 0; i < page.items().size(); i++) {
+                out.beginObject();
+                TreeJson.commitMembers(out, page.items().get(i));
+                if (shown > 0) {
+                    json.changes(out, changes.get(i));
+                }
+                out.endObject();
+            }
+            out.endArray();
+            Commit next = page.next();
+            if (next != null) {
+                out.name("next")
+                        .value(call.link("/v1/log?at=") + next.id() + "&limit=" + limit
+                                + (shown == 0 ? "" : "&changes=" + shown)
+                                + (path == null ? "" : "&path=" + TreeUrl.parameter(path)));
+            }
+        });
+    }
+
+    /** Answers with one commit, and with its changes if its first parent is kept. */
+    public static Reply commit(Call call) {
+        int changesMax = call.parameters().changesMax();
+        call.parameters().refuseOthers();
+        Commit commit = call.tree().at(call.nameBelow("/v1/commits")).commit();
+        FirstChanges changes = call.tree().changes(commit, changesMax);
+        return Reply.json(
+                changes == null
+                        ? out -> TreeJson.commit(out, commit)
+                        : out -> call.json().commit(out, commit, changes));
+    }
+
+    /** Answers with the changes between {@code from} and {@code to}, which are written while they are computed. */
+    public static Reply diff(Call call) {
+        Parameters parameters = call.parameters();
+        DiffRequest request = new DiffRequest(
+                parameters.required("from"),
+                parameters.text("to"),
+                parameters.text("path"),
+                parameters.flag("merge_base"));
+        boolean isJsonPatch = parameters.flag("json_patch");
+        parameters.refuseOthers();
+        if (isJsonPatch) {
+            return Reply.text("application/json-patch+json", call.tree().jsonPatch(request) + "\n");
+        }
+        Comparison comparison = call.tree().diff(request);
+        return Reply.object(out -> {
+            Commit mergeBase = comparison.mergeBase();
+            if (mergeBase != null) {
+                TreeJson.commit(out.name("merge_base"), mergeBase);
+            }
+            int count = changes(out.name("changes"), comparison, call.json());
+            out.name("change_count").value(count);
+        });
+    }
+
+    /** Writes the list of changes, and returns their number. */
+    private static int changes(JsonWriter out, Comparison comparison, TreeJson json) throws IOException {
+        AtomicInteger count = new AtomicInteger();
+        out.beginArray();
+        try {
+            comparison.changes().forEach(change -> {
+                try {
+                    json.change(out, change);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                count.incrementAndGet();
+            });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        out.endArray();
+        return count.get();
+    }
+
+    /** Answers for each field of the node at {@code path} with the commit that set it. */
+    public static Reply blame(Call call) {
+        TreeState state = call.state();
+        String path = call.parameters().required("path");
+        boolean isFirstParent = call.parameters().flag("first_parent");
+        boolean hasCleared = call.parameters().flag("cleared");
+        call.parameters().refuseOthers();
+        SortedMap<String, Commit> fields = state.blame(path, isFirstParent, hasCleared);
+        return Reply.object(out -> TreeJson.commits(out.name("fields"), fields));
+    }
+
+    /** Answers whether the commit of a transaction has landed. */
+    public static Reply transaction(Call call) {
+        call.parameters().refuseOthers();
+        boolean hasLanded = call.tree().landed(TransactionId.parse(call.nameBelow("/v1/transactions")));
+        return Reply.object(out -> out.name("committed").value(hasLanded));
+    }
+}

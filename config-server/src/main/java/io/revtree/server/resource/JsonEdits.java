@@ -1,0 +1,153 @@
+package io.revtree.server.resource;
+
+import com.google.protobuf.Message;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonPart;
+import io.revtree.server.HttpFault;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Condition;
+import io.revtree.service.request.ContentTag;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.Write;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reader of the edits and conditions in the body of {@code POST /v1/commits}. */
+final class JsonEdits {
+
+    private final JsonCodec codec;
+    private final TreeState head;
+
+    /** @param head the state that is edited, whose schema gives the values their types */
+    JsonEdits(JsonCodec codec, TreeState head) {
+        this.codec = codec;
+        this.head = head;
+    }
+
+    Write.Edits read(JsonPart body) {
+        List<JsonPart> edits = body.required("edits").items();
+        if (edits.isEmpty()) {
+            throw HttpFault.badRequest("a commit has 1 to " + Write.EDITS_MAX + " edits, not 0");
+        }
+        JsonPart required = body.member("require");
+        JsonPart base = body.member("base");
+        return new Write.Edits(
+                edits.stream().map(this::edit).toList(),
+                required == null
+                        ? List.of()
+                        : required.items().stream().map(JsonEdits::condition).toList(),
+                base == null ? null : base.text());
+    }
+
+    private static Condition condition(JsonPart required) {
+        if (required.isText()) {
+            return new Condition.Unchanged(required.text());
+        }
+        required.refuseOthers("path", "etag", "depth", "exists");
+        String path = required.required("path").text();
+        JsonPart tag = required.member("etag");
+        if (required.member("exists") != null) {
+            required.refuseOthers("path", "exists");
+            return flag(required, "exists") ? new Condition.Present(path) : new Condition.Absent(path);
+        }
+        if (tag == null || (tag.isText() && tag.text().isEmpty())) {
+            required.refuseOthers("path", "etag");
+            return new Condition.Unchanged(path);
+        }
+        List<String> tags = tag.parse().isJsonArray() ? texts(tag) : List.of(tag.text());
+        if (tags.isEmpty()) {
+            throw tag.refusal("the list is empty; give the tags of which one must match");
+        }
+        return new Condition.Tagged(path, tags.stream().map(ContentTag::bare).toList(), isWhole(required, false));
+    }
+
+    private Edit edit(JsonPart edit) {
+        JsonPart op = edit.member("op");
+        switch (op != null && op.isText() ? op.text() : "") {
+            case "add" -> edit.refuseOthers("op", "path", "value", "depth", "needs_key");
+            case "set", "update" -> edit.refuseOthers("op", "path", "value", "fields");
+            case "assign", "replace" -> edit.refuseOthers("op", "path", "value");
+            default -> edit.refuseOthers("op", "path", "value", "depth");
+        }
+        String name = edit.required("op").text();
+        String path = edit.required("path").text();
+        return switch (name) {
+            case "put" -> new Edit.Put(path, value(edit.required("value"), path), isWhole(edit, false));
+            case "add" -> {
+                requireDepth(edit, true, "add takes the child with everything below it; leave depth out");
+                yield new Edit.Add(path, value(edit.required("value"), path), flag(edit, "needs_key"));
+            }
+            case "remove" -> {
+                requireDepth(edit, true, "remove takes everything below the node too; leave depth out");
+                JsonPart value = edit.member("value");
+                if (value != null) {
+                    throw value.refusal("remove takes the whole node, and has no value; patch removes a field by null");
+                }
+                yield new Edit.Remove(path);
+            }
+            case "replace" ->
+                new Edit.PutChildren(
+                        path,
+                        edit.required("value").items().stream()
+                                .map(child -> value(child, path))
+                                .toList());
+            default -> new Edit.Update(path, patch(edit, path));
+        };
+    }
+
+    private Patch patch(JsonPart edit, String path) {
+        JsonPart op = edit.required("op");
+        return switch (op.text()) {
+            case "patch" -> {
+                requireDepth(edit, false, "patch changes the node's own fields alone; leave depth out");
+                yield new Patch.Merge(edit.required("value"));
+            }
+            case "set" -> new Patch.Fields(value(edit.required("value"), path), texts(edit.required("fields")));
+            case "update" ->
+                new Patch.Leaves(edit.place(), value(edit.required("value"), path), texts(edit.member("fields")));
+            case "assign" -> new Patch.Assigned(texts(edit.required("value")));
+            default ->
+                throw op.refusal(
+                        "there is no such op; there are patch, put, add and remove, and assign, set, update and replace");
+        };
+    }
+
+    private Message value(JsonPart value, String path) {
+        return codec.read(value, head.place(path).type());
+    }
+
+    private static List<String> texts(@Nullable JsonPart list) {
+        return list == null
+                ? List.of()
+                : list.items().stream().map(JsonPart::text).toList();
+    }
+
+    private static boolean flag(JsonPart object, String name) {
+        JsonPart flag = object.member(name);
+        if (flag != null && (flag.isText() || !flag.scalar().matches("true|false"))) {
+            throw flag.refusal("write true or false");
+        }
+        return flag != null && flag.scalar().equals("true");
+    }
+
+    /** Refuses a depth that contradicts an op which has only one. */
+    private static void requireDepth(JsonPart edit, boolean isWhole, String problem) {
+        if (isWhole(edit, isWhole) != isWhole) {
+            throw edit.required("depth").refusal(problem);
+        }
+    }
+
+    /** Returns whether the depth of an edit or a condition includes everything below its node. */
+    private static boolean isWhole(JsonPart part, boolean otherwise) {
+        JsonPart depth = part.member("depth");
+        if (depth == null) {
+            return otherwise;
+        }
+        return switch (depth.scalar()) {
+            case "0" -> false;
+            case "all", "-1" -> true;
+            default -> throw depth.refusal("write 0 for the node's own fields, or \"all\" for everything below it too");
+        };
+    }
+}

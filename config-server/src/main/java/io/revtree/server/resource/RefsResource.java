@@ -1,0 +1,101 @@
+package io.revtree.server.resource;
+
+import io.revtree.Commit;
+import io.revtree.DeletedBranch;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.server.Call;
+import io.revtree.server.HttpFault;
+import io.revtree.server.JsonBody;
+import io.revtree.server.Reply;
+import io.revtree.server.http.Preconditions;
+import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.RefKind;
+import java.util.List;
+import java.util.SortedMap;
+
+/** The tags or the branches. The entity tag of one is the id of its commit. */
+public enum RefsResource {
+    TAGS("/v1/tags", RefKind.TAG),
+    BRANCHES("/v1/branches", RefKind.BRANCH);
+
+    private final String prefix;
+    private final RefKind kind;
+
+    RefsResource(String prefix, RefKind kind) {
+        this.prefix = prefix;
+        this.kind = kind;
+    }
+
+    /** Answers with the commit of a name, or without a name with all. */
+    public Reply get(Call call) {
+        String name = name(call);
+        call.parameters().refuseOthers();
+        SortedMap<String, Commit> all = call.tree().refs(kind);
+        if (name.isEmpty()) {
+            return Reply.json(out -> TreeJson.commits(out, all));
+        }
+        Commit commit = all.get(name);
+        if (commit == null) {
+            throw new RevisionNotFoundException("there is no '" + name + "' here; GET " + prefix + " lists all");
+        }
+        String tag = commit.id().toString();
+        return Preconditions.isKnown(call, tag) ? Reply.empty(304).tagged(tag) : reply(commit);
+    }
+
+    /** Lets a name stand for the revision {@code at}. */
+    public Reply set(Call call) {
+        String name = nameOfWrite(call);
+        String revision = call.parameters().text("at");
+        call.parameters().refuseOthers();
+        return reply(
+                call.tree().setRef(kind, name, revision, Preconditions.of(call).onRef()));
+    }
+
+    public Reply delete(Call call) {
+        String name = nameOfWrite(call);
+        call.parameters().refuseOthers();
+        call.tree().deleteRef(kind, name, Preconditions.of(call).onRef());
+        return Reply.empty(204);
+    }
+
+    /** Answers with the deleted branches that can be brought back. */
+    public static Reply deleted(Call call) {
+        call.parameters().refuseOthers();
+        List<DeletedBranch> all = call.tree().deletedBranches();
+        return Reply.object(out -> {
+            out.name("items").beginArray();
+            for (DeletedBranch branch : all) {
+                out.beginObject();
+                out.name("name").value(branch.name());
+                TreeJson.commit(out.name("commit"), branch.commit());
+                out.name("until").value(branch.until().toString());
+                out.endObject();
+            }
+            out.endArray();
+        });
+    }
+
+    private static Reply reply(Commit commit) {
+        return Reply.json(out -> TreeJson.commit(out, commit))
+                .tagged(commit.id().toString());
+    }
+
+    private String nameOfWrite(Call call) {
+        String name = name(call);
+        if (name.isEmpty() && call.parameters().text("name") == null) {
+            throw HttpFault.notAllowed(call.method(), "GET");
+        }
+        JsonBody.refuse(call);
+        return name;
+    }
+
+    /** Returns the name from the URL's path, or from the parameter {@code name} for one with slashes. */
+    private String name(Call call) {
+        String inUrl = call.nameBelow(prefix);
+        String parameter = call.parameters().text("name");
+        if (parameter != null && !inUrl.isEmpty() && !inUrl.equals(parameter)) {
+            throw HttpFault.badRequest("the URL has one name, and the parameter name another; give one of them");
+        }
+        return parameter == null ? inUrl : parameter;
+    }
+}

@@ -1,0 +1,190 @@
+package io.revtree.server.resource;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ChangeKind;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigPath;
+import io.revtree.MergeConflictException;
+import io.revtree.NotAContainerException;
+import io.revtree.PageRequest;
+import io.revtree.server.Call;
+import io.revtree.server.HttpFault;
+import io.revtree.server.JsonBody;
+import io.revtree.server.Parameters;
+import io.revtree.server.Reply;
+import io.revtree.server.http.Preconditions;
+import io.revtree.server.http.TreeUrl;
+import io.revtree.server.http.ValueForm;
+import io.revtree.service.Outcome;
+import io.revtree.service.Page;
+import io.revtree.service.Place;
+import io.revtree.service.TreeState;
+import io.revtree.service.json.BinaryValues;
+import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.Condition;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Write;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes and containers of the tree: {@code /v1/tree/PATH}. */
+public final class TreeResource {
+
+    private static final String PATCH_TYPE = "application/merge-patch+json";
+
+    private TreeResource() {}
+
+    /** Returns the path in the tree, from the URL's path as it was sent, or else from the parameter {@code path}. */
+    private static String path(Call call) {
+        String inUrl = call.path().substring(TreeUrl.PREFIX.length());
+        String parameter = call.parameters().text("path");
+        if (parameter == null) {
+            return inUrl.isEmpty() ? "/" : inUrl;
+        }
+        if (inUrl.length() > 1) {
+            throw HttpFault.badRequest("the path stands in the URL and in the parameter path; give one of them");
+        }
+        return parameter;
+    }
+
+    // Reads
+
+    /** Answers with a node, or with one page of a container. The parameter {@code container} demands one of them. */
+    public static Reply get(Call call) {
+        String path = path(call);
+        TreeState state = call.state();
+        Parameters parameters = call.parameters();
+        int depth = parameters.depth();
+        Place place = state.place(path);
+        boolean isContainer = parameters.text("container") == null ? place.isContainer() : parameters.flag("container");
+        PageRequest page = isContainer ? parameters.page() : null;
+        parameters.refuseOthers();
+
+        String tag = state.tag(path, depth).toString();
+        Reply reply;
+        if (Preconditions.isKnown(call, tag)) {
+            reply = Reply.empty(304);
+        } else if (page != null) {
+            reply = list(call, state, place.path(), depth, page);
+        } else {
+            reply = node(call, state.get(path, depth));
+        }
+        return reply.tagged(tag).showing(state.commit()).with("Vary", BinaryValues.HEADER);
+    }
+
+    private static Reply node(Call call, Message node) {
+        return ValueForm.of(call.request()).isBinary()
+                ? Reply.json(out -> call.json().node(out, node))
+                : Reply.text(Reply.JSON, call.tree().codec().pretty(node) + "\n");
+    }
+
+    private static Reply list(Call call, TreeState state, ConfigPath container, int depth, PageRequest page) {
+        Page<String> keys = state.keys(container.toString(), page);
+        TreeJson json = call.json();
+        return Reply.object(out -> {
+            out.name("items").beginArray();
+            for (String key : keys.items()) {
+                out.beginObject();
+                out.name("key").value(key);
+                json.member(out, "value", state.get(container.with(key).toString(), depth));
+                out.endObject();
+            }
+            out.endArray();
+            if (!keys.isLast()) {
+                String url = call.link(TreeUrl.of(container));
+                out.name("next")
+                        .value(url
+                                + (url.contains("?") ? "&" : "?")
+                                + TreeUrl.nextPage(state.commit(), keys.last(), page)
+                                + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth)));
+            }
+        });
+    }
+
+    // Writes
+
+    /** Replaces the own fields of a node, or with {@code depth=all} everything below it too; or creates the node. */
+    public static Reply put(Call call) {
+        String path = path(call);
+        int depth = call.parameters().depth();
+        if (depth > 0) {
+            throw HttpFault.badRequest(
+                    "PUT replaces own fields, or all below with depth=all; there is nothing between");
+        }
+        return write(call, new Edit.Put(path, message(call, path, false), depth < 0), depth < 0);
+    }
+
+    public static Reply patch(Call call) {
+        String path = path(call);
+        return write(call, new Edit.Update(path, new Patch.Merge(JsonBody.read(call, PATCH_TYPE, Map.of()))), false);
+    }
+
+    public static Reply add(Call call) {
+        String path = path(call);
+        return write(call, new Edit.Add(path, message(call, path, true), false), true);
+    }
+
+    public static Reply remove(Call call) {
+        String path = path(call);
+        JsonBody.refuse(call);
+        return write(call, new Edit.Remove(path), true);
+    }
+
+    private static Message message(Call call, String path, boolean inContainer) {
+        Place place = call.head().place(path);
+        if (place.isContainer() != inContainer) {
+            throw new NotAContainerException(
+                    path,
+                    inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
+        }
+        return call.tree().codec().read(JsonBody.read(call, Reply.JSON, Map.of()), place.type());
+    }
+
+    /**
+     * Makes an edit under the conditions in the request's headers. A new node is answered with 201 and its place.
+     *
+     * @param isWhole whether the edit concerns everything below its place
+     */
+    private static Reply write(Call call, Edit edit, boolean isWhole) {
+        List<Condition> conditions = Preconditions.of(call).onPlace(edit.path(), isWhole);
+        boolean isAdded = edit instanceof Edit.Add;
+        ConfigPath place = call.head().place(edit.path()).path();
+        try {
+            return new WriteCall(call).reply(new Write.Edits(List.of(edit), conditions, null), (outcome, reply) -> {
+                ConfigPath created = created(outcome, place, isAdded);
+                if (created == null) {
+                    return isAdded ? reply.with(201) : reply;
+                }
+                return reply.with(201).with("Location", call.link(TreeUrl.of(created)));
+            });
+        } catch (MergeConflictException e) {
+            throw conditions.isEmpty() ? e : RequestException.conditionFailed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Returns the path of a new node; null if there is none, or the outcome does not show it.
+     *
+     * @param place the path of the node, or of the container that it was added to
+     */
+    private static @Nullable ConfigPath created(Outcome outcome, ConfigPath place, boolean isAdded) {
+        for (ConfigChange change : outcome.changes().shown()) {
+            ConfigPath path = ConfigPath.parse(change.path());
+            if (change.kind() == ChangeKind.ADD && (isAdded ? path.above() : path).equals(place)) {
+                return path;
+            }
+            Message owner = change.after();
+            if (change.kind() == ChangeKind.LIST && isAdded && path.equals(place) && owner != null) {
+                // A container without keys has new children at its end.
+                FieldDescriptor list = owner.getDescriptorForType()
+                        .findFieldByName(change.changedFieldPaths().get(0));
+                return place.key(owner.getRepeatedFieldCount(list) - 1);
+            }
+        }
+        return null;
+    }
+}

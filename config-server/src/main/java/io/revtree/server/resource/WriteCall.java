@@ -1,0 +1,104 @@
+package io.revtree.server.resource;
+
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.MergeChoice;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.json.JsonPart;
+import io.revtree.server.Call;
+import io.revtree.server.Parameters;
+import io.revtree.server.Reply;
+import io.revtree.server.http.Problem;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** A request for one commit: the parameters that all writes share, and their answer. Used by one thread. */
+final class WriteCall {
+
+    private final Call call;
+    private @Nullable String message;
+    private Choices choices = Choices.NONE;
+
+    WriteCall(Call call) {
+        this.call = call;
+        this.message = call.parameters().text("message");
+    }
+
+    /**
+     * Reads how the caller decides conflicts, for writes that can have some.
+     *
+     * @param body has the members {@code message} and {@code decisions}, which can be too long for a URL
+     */
+    WriteCall deciding(@Nullable JsonPart body) {
+        JsonPart text = body == null ? null : body.member("message");
+        if (text != null) {
+            if (message != null && !message.equals(text.text())) {
+                throw text.refusal("the parameter message has another text; give one of them");
+            }
+            message = text.text();
+        }
+        JsonPart decisions = body == null ? null : body.member("decisions");
+        Parameters parameters = call.parameters();
+        choices = new Choices(
+                parameters.all("take"),
+                decisions == null
+                        ? List.of()
+                        : decisions.items().stream().map(WriteCall::decision).toList(),
+                parameters.text("onto"),
+                parameters.flag("in_advance"));
+        return this;
+    }
+
+    private static Choices.Decision decision(JsonPart decision) {
+        decision.refuseOthers("path", "field", "side");
+        JsonPart field = decision.member("field");
+        JsonPart side = decision.required("side");
+        return new Choices.Decision(
+                decision.required("path").text(),
+                field == null ? "" : field.text(),
+                switch (side.text()) {
+                    case "ours" -> MergeChoice.OURS;
+                    case "theirs" -> MergeChoice.THEIRS;
+                    default -> throw side.refusal("write ours for the branch, or theirs for the request");
+                });
+    }
+
+    /** Makes the commit, and answers with its outcome. */
+    Reply reply(Write write) {
+        return reply(write, (outcome, reply) -> reply);
+    }
+
+    /**
+     * Makes the commit, and answers with its outcome.
+     *
+     * @param committed completes the answer if the branch has moved. It reads nothing from the store, which could fail
+     */
+    Reply reply(Write write, BiFunction<Outcome, Reply, Reply> committed) {
+        Parameters parameters = call.parameters();
+        String expected = parameters.text("expect");
+        WriteOptions options = new WriteOptions(
+                message,
+                parameters.flag("dry_run"),
+                expected == null ? null : ChangeId.parse(expected),
+                choices,
+                parameters.changesMax(),
+                parameters.text("result"));
+        TreeHead head = call.head();
+        parameters.refuseOthers();
+        Outcome outcome;
+        try {
+            outcome = head.write(write, options);
+        } catch (UnexpectedChangeException e) {
+            return Problem.of(e, call.json(), options.changesMax());
+        }
+        Reply reply = Reply.object(out -> call.json().outcomeMembers(out, outcome));
+        Commit commit = outcome.commit();
+        return commit == null ? reply : committed.apply(outcome, reply.showing(commit));
+    }
+}

@@ -1,0 +1,110 @@
+package io.revtree.service.json;
+
+import io.revtree.CommitWithdrawnException;
+import io.revtree.ConfigException;
+import io.revtree.ContentionException;
+import io.revtree.CorruptObjectException;
+import io.revtree.DuplicateKeyException;
+import io.revtree.FaultKind;
+import io.revtree.InvalidNameException;
+import io.revtree.InvalidPathException;
+import io.revtree.KeyChangeException;
+import io.revtree.LimitExceededException;
+import io.revtree.MergeConflictException;
+import io.revtree.NoCommonAncestorException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.NotAContainerException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.ReadOnlyFieldException;
+import io.revtree.RejectedChangeException;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.RuleViolationException;
+import io.revtree.SchemaMismatchException;
+import io.revtree.ShiftedElementException;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.UnreadableTreeException;
+import io.revtree.service.request.RequestException;
+import java.util.Arrays;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The member {@code reason} of a fault's JSON. It is finer than the {@link FaultKind}, so that a client can throw the
+ * exception that the service has thrown.
+ */
+public enum FaultReason {
+    MALFORMED(RequestException.Reason.MALFORMED),
+    UNFIT(RequestException.Reason.UNFIT),
+    CONDITION_FAILED(RequestException.Reason.CONDITION_FAILED),
+    NOTHING_TO_UNDO(RequestException.Reason.NOTHING_TO_UNDO),
+
+    NO_SUCH_NODE(NodeNotFoundException.class, NodeNotFoundException::new),
+    NOT_A_CONTAINER(NotAContainerException.class, NotAContainerException::new),
+    INVALID_PATH(InvalidPathException.class, InvalidPathException::new),
+    DUPLICATE_KEY(DuplicateKeyException.class, DuplicateKeyException::new),
+    KEY_CHANGED(KeyChangeException.class, KeyChangeException::new),
+    READ_ONLY(ReadOnlyFieldException.class, ReadOnlyFieldException::new),
+    REJECTED(RejectedChangeException.class, RejectedChangeException::new),
+    LIMIT_EXCEEDED(LimitExceededException.class, LimitExceededException::new),
+
+    NO_SUCH_REVISION(RevisionNotFoundException.class, (path, problem) -> new RevisionNotFoundException(problem)),
+    PRUNED(PrunedRevisionException.class, (path, problem) -> new PrunedRevisionException(problem)),
+    NO_COMMON_ANCESTOR(NoCommonAncestorException.class, (path, problem) -> new NoCommonAncestorException(problem)),
+    INVALID_NAME(InvalidNameException.class, (path, problem) -> new InvalidNameException(problem)),
+    SCHEMA_MISMATCH(SchemaMismatchException.class, (path, problem) -> new SchemaMismatchException(problem)),
+    CONTENTION(ContentionException.class, (path, problem) -> new ContentionException(problem)),
+    WITHDRAWN(CommitWithdrawnException.class, (path, problem) -> new CommitWithdrawnException(problem)),
+    UNREADABLE(UnreadableTreeException.class, (path, problem) -> new UnreadableTreeException(problem)),
+    DAMAGED(
+            CorruptObjectException.class,
+            (path, problem) -> path.isEmpty()
+                    ? new CorruptObjectException(problem)
+                    : new CorruptObjectException(path, new CorruptObjectException(problem))),
+
+    // These have further members.
+    CONFLICTS(MergeConflictException.class),
+    SHIFTED_ELEMENT(ShiftedElementException.class),
+    VIOLATIONS(RuleViolationException.class),
+    UNEXPECTED_CHANGE(UnexpectedChangeException.class);
+
+    @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+    private final Predicate<Throwable> test;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final BiFunction<String, String, ConfigException> create;
+
+    FaultReason(RequestException.Reason reason) {
+        this.test = fault -> fault instanceof RequestException refused && refused.reason() == reason;
+        this.create = (path, problem) -> new RequestException(reason, problem);
+    }
+
+    FaultReason(Class<? extends ConfigException> type, BiFunction<String, String, ConfigException> create) {
+        this.test = fault -> fault.getClass() == type;
+        this.create = create;
+    }
+
+    FaultReason(Class<? extends ConfigException> type) {
+        this(type, (path, problem) -> RequestException.unfit(path.isEmpty() ? problem : path + ": " + problem));
+    }
+
+    /** Returns the reason of a fault; null if its kind says all. */
+    public static @Nullable FaultReason of(Throwable fault) {
+        return Arrays.stream(values())
+                .filter(reason -> reason.test.test(fault))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the exception with this reason. One that needs further members becomes a {@link RequestException}.
+     *
+     * @param path the {@link ConfigException#path() path} of the exception; null if it has none
+     * @param message its whole message
+     */
+    public ConfigException exception(@Nullable String path, String message) {
+        return path != null && message.startsWith(path + ": ")
+                ? create.apply(path, message.substring(path.length() + 2))
+                : create.apply("", message);
+    }
+}
