@@ -76,7 +76,8 @@ final class Drafter {
 
     /** Returns the result that an update of a head would have at the gate. */
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
-        return gate.preview(candidate(base, info, settle(base, allowed(wanted))));
+        return repository.reading(
+                base.commit(), () -> gate.preview(candidate(base, info, settle(base, allowed(wanted)))));
     }
 
     private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {

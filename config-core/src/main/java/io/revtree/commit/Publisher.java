@@ -2,6 +2,8 @@ package io.revtree.commit;
 
 import io.revtree.ContentionException;
 import io.revtree.UnknownCommitException;
+import io.revtree.history.Commits;
+import io.revtree.history.PruneRetry;
 import io.revtree.object.ObjectBatch;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
@@ -207,7 +209,14 @@ final class Publisher {
                             != null;
                 }
             }
-            return false; // only fast-forwards: drafted again, they find themselves done
+            // Fast-forwards leave no transaction to look for. Unless an answer was lost, another writer made them.
+            Commits commits = repository.commits();
+            return doubt != null
+                    && PruneRetry.read(
+                            "history",
+                            commits.reloadCuts(),
+                            commits::reloadCuts,
+                            cuts -> commits.by(cuts).isFirstParentAncestor(target.commit(), now.commit()));
         }
 
         private void fail(RuntimeException e) {
