@@ -6,10 +6,9 @@ package io.revtree;
  *
  * <pre>{@code
  * CommitCheck vlans = (commit, out) -> {
- *     for (ConfigChange change : commit.diff().changes("/devices/*")) {
- *         Device device = change.after(Device.class);
- *         if (device != null && device.getVlan() > 4094) {
- *             out.add(change.path(), "vlan", "vlan-range", "a VLAN is at most 4094");
+ *     for (FoundNode node : commit.changed("/devices/*")) {
+ *         if (((Device) node.message()).getVlan() > 4094) {
+ *             out.add(node.path(), "vlan", "vlan-range", "a VLAN is at most 4094");
  *         }
  *     }
  * };

@@ -33,12 +33,12 @@ public interface ConfigObserver {
     default void committed(String branch, Commit commit, Duration time, int tries, boolean merged) {}
 
     /**
-     * Called when a commit of this root failed, because the tree, a hook or the store refused it. The caller gets the
-     * exception, unless {@link ConfigBranch#transact} tries again.
+     * Called when a commit of this root failed, because the tree, a hook, a check or the store refused it. The caller
+     * gets the exception, unless {@link ConfigBranch#transact} tries again.
      *
      * @param branch the name of the branch
-     * @param fault the exception: a {@link MergeConflictException} has the conflicts, and {@link FaultKind#of} tells the
-     *     kinds apart
+     * @param fault the exception: a {@link MergeConflictException} has the conflicts, a {@link RuleViolationException}
+     *     the violations, and {@link FaultKind#of} tells the kinds apart
      * @param time how long the caller waited
      * @param tries how often it was tried, as for {@link #committed}
      */

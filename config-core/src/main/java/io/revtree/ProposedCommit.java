@@ -1,7 +1,11 @@
 package io.revtree;
 
+import com.google.protobuf.Message;
 import io.revtree.gate.Candidate;
+import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A commit that has not landed, as a {@link CommitCheck} sees it. Its states have the stored values, without those of
@@ -77,6 +81,33 @@ public final class ProposedCommit {
      */
     public ConfigDiff diff() {
         return new ConfigDiff(candidate.before(), candidate.after());
+    }
+
+    /**
+     * Returns the nodes of a pattern that the commit adds or changes, as they would be. The cost follows the change. A
+     * container without keys changes as a whole, so all its matching nodes are included. The first commit adds the
+     * root. Removed nodes are in {@link #diff} alone.
+     *
+     * @param pattern a path with wildcards, as for {@link ConfigView#find}
+     * @return the nodes with their own fields
+     * @throws InvalidPathException if the pattern is malformed
+     */
+    public List<FoundNode> changed(String pattern) {
+        PathPattern wanted = PathPattern.parse(pattern);
+        Tree after = candidate.after();
+        if (isFirst()) {
+            return after.find(wanted, null).toList();
+        }
+        List<FoundNode> nodes = new ArrayList<>();
+        for (ConfigChange change : diff().changes(pattern)) {
+            Message node = change.after();
+            if (change.kind() == ChangeKind.LIST) {
+                after.findWithin(ConfigPath.parse(change.path()), wanted).forEach(nodes::add);
+            } else if (node != null) {
+                nodes.add(new FoundNode(change.path(), node));
+            }
+        }
+        return nodes;
     }
 
     /** Returns the branch, the author and the message, for logs. */

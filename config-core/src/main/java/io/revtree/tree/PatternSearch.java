@@ -38,6 +38,9 @@ final class PatternSearch implements Iterator<FoundNode> {
     /** The canonical path after which the search begins; null to begin with the root. */
     private final @Nullable ConfigPath after;
 
+    /** The canonical path outside of which the search ends. */
+    private ConfigPath scope = ConfigPath.ROOT;
+
     private final Deque<Iterator<Visit>> levels = new ArrayDeque<>();
     private @Nullable FoundNode next;
 
@@ -46,6 +49,13 @@ final class PatternSearch implements Iterator<FoundNode> {
         this.after = after;
         levels.push(List.of(new Visit(ConfigPath.ROOT, root, pattern.start(), null, readHooks))
                 .iterator());
+    }
+
+    /** Returns a search of the nodes in one container and below them, which reads no others. */
+    static PatternSearch within(Node root, PathPattern pattern, ConfigPath container) {
+        PatternSearch search = new PatternSearch(root, pattern, null, container);
+        search.scope = container;
+        return search;
     }
 
     @Override
@@ -57,6 +67,10 @@ final class PatternSearch implements Iterator<FoundNode> {
                 continue;
             }
             Visit visit = level.next();
+            if (!scope.isRoot() && !visit.path.startsWith(scope) && !scope.startsWith(visit.path)) {
+                levels.clear();
+                break;
+            }
             levels.push(new Below(visit));
             if (pattern.accepts(visit.positions) && (after == null || !after.startsWith(visit.path))) {
                 next = new FoundNode(visit.path.toString(), visit.message());

@@ -451,6 +451,11 @@ public final class Tree {
         return stream(new PatternSearch(root, pattern, null, spelled(after)));
     }
 
+    /** Returns the matching nodes in one container and below them. The cost follows that container. */
+    public Stream<FoundNode> findWithin(ConfigPath container, PathPattern pattern) {
+        return stream(PatternSearch.within(root, pattern, spelled(container)));
+    }
+
     /**
      * Returns whether two sealed trees are equal at a path: a node with everything below it, a container, or nothing.
      */
