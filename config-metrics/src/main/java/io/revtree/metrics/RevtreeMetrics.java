@@ -16,6 +16,7 @@ import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.Pruned;
 import io.revtree.RootStatistics;
+import io.revtree.RuleViolationException;
 import io.revtree.StoreOperation;
 import java.time.Duration;
 import java.util.Locale;
@@ -40,6 +41,7 @@ public final class RevtreeMetrics implements ConfigObserver {
     private final Tags tags;
     private final DistributionSummary tries;
     private final Counter conflicts;
+    private final Counter refusals;
     private volatile Supplier<RootStatistics> statistics = () -> NONE;
     private volatile double commitsKept = Double.NaN;
     private volatile double objectsKept = Double.NaN;
@@ -68,6 +70,10 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .register(registry);
         this.conflicts = Counter.builder("revtree.conflicts")
                 .description("Places that two sides changed differently")
+                .tags(this.tags)
+                .register(registry);
+        this.refusals = Counter.builder("revtree.check.refusals")
+                .description("Commits that were refused, because checks reported violations")
                 .tags(this.tags)
                 .register(registry);
         FunctionCounter.builder("revtree.cache.misses", this, metrics -> metrics.now(RootStatistics::cacheMisses))
@@ -125,6 +131,9 @@ public final class RevtreeMetrics implements ConfigObserver {
         tries.record(tried);
         if (fault instanceof MergeConflictException conflict) {
             conflicts.increment(conflict.conflicts().size());
+        }
+        if (fault instanceof RuleViolationException) {
+            refusals.increment();
         }
     }
 

@@ -14,6 +14,7 @@ import io.revtree.ConfigTransaction;
 import io.revtree.MergeConflictException;
 import io.revtree.Registration;
 import io.revtree.Retention;
+import io.revtree.RuleViolationException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
 import io.revtree.store.KvStore;
@@ -84,6 +85,26 @@ class RevtreeMetricsTest {
             assertThat(registry.get("revtree.commit.tries").summary().count()).isEqualTo(4);
             assertThat(registry.get("revtree.commits.kept").gauge().value()).isEqualTo(2);
             assertThat(registry.get("revtree.objects.kept").gauge().value()).isPositive();
+        }
+    }
+
+    @Test
+    void commitsThatChecksRefuseAreCountedButNotTheirPreviews() {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        try (ConfigRoot root = ConfigRoot.builder(store)
+                .observer(new RevtreeMetrics(registry))
+                .check((commit, out) -> commit.changed(ADAPTER).forEach(node -> {
+                    out.add(node.path(), "", "frozen", "it is frozen");
+                    out.add(node.path(), "", "reserved", "it is reserved");
+                }))
+                .open(Network.getDefaultInstance())) {
+            assertThat(root.prepare(tx -> tx.put(ADAPTER, adapter("first")))
+                            .preview()
+                            .violationCount())
+                    .isEqualTo(2);
+            assertThatThrownBy(() -> root.put(ADAPTER, adapter("first"))).isInstanceOf(RuleViolationException.class);
+            assertThat(registry.get("revtree.check.refusals").counter().count()).isEqualTo(1);
+            assertThat(commits(registry, "refused")).isEqualTo(1);
         }
     }
 
