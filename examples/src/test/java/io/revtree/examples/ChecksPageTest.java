@@ -1,0 +1,113 @@
+package io.revtree.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.revtree.ChangeId;
+import io.revtree.CommitCheck;
+import io.revtree.CommitOptions;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigPreview;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
+import io.revtree.FoundNode;
+import io.revtree.RuleViolationException;
+import io.revtree.examples.access.Device;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Runs the code of the manual's page about checks on the example network, and checks that the page shows it. */
+class ChecksPageTest {
+
+    private static final Path PAGE = Path.of("../docs/checks.md");
+    private static final Path THIS_FILE = Path.of("src/test/java/io/revtree/examples/ChecksPageTest.java");
+
+    @AutoClose
+    private final KvStore store = KvStores.open("memory:");
+
+    private ConfigRoot open() {
+        CommitCheck vlans = (commit, out) -> {
+            for (FoundNode node : commit.changed("/devices/*")) {
+                if (((Device) node.message()).getVlan() > 4094) {
+                    out.add(node.path(), "vlan", "vlan-range", "a VLAN is at most 4094");
+                }
+            }
+        };
+        ConfigRoot root =
+                ConfigRoot.builder(store).check(vlans).check(new AdapterCheck()).open(Inventory.network());
+        return root;
+    }
+
+    private static void addInvalid(ConfigRoot root) {
+        root.add(
+                "/devices",
+                Device.newBuilder()
+                        .setId("onu-new")
+                        .setVlan(5000)
+                        .setAdapter("onu-g5")
+                        .build());
+    }
+
+    @Test
+    void thePageShowsTheRefusal() throws IOException {
+        try (ConfigRoot root = open()) {
+            RuleViolationException refusal = catchThrowableOfType(RuleViolationException.class, () -> addInvalid(root));
+            assertThat(refusal.violations()).hasSize(2);
+            assertThat(Files.readString(PAGE))
+                    .contains(
+                            refusal.violations().stream().map(Object::toString).toList());
+        }
+    }
+
+    @Test
+    void anAdapterInUseCannotBeRemoved() {
+        try (ConfigRoot root = open()) {
+            assertThatThrownBy(() -> root.remove("/adapters/olt-xgs"))
+                    .isInstanceOfSatisfying(
+                            RuleViolationException.class,
+                            refusal -> assertThat(refusal.violationCount()).isEqualTo(20));
+        }
+    }
+
+    @Test
+    void thePreviewedChangeLands() {
+        try (ConfigRoot root = open()) {
+            Consumer<ConfigTransaction> edits = tx -> tx.remove("/devices/onu-01-00");
+            ConfigPreview preview = root.prepare(edits).preview(); // changes, conflicts, violations
+
+            ChangeId reviewed = Objects.requireNonNull(preview.changeId());
+            CommitOutcome outcome = root.with(CommitOptions.standard().expect(reviewed))
+                    .prepare(edits)
+                    .submit();
+
+            assertThat(outcome.kind()).isEqualTo(CommitOutcome.Kind.COMMITTED);
+            assertThat(root.diff(outcome.previous().toString(), "main").changes())
+                    .isEqualTo(preview.changes());
+        }
+    }
+
+    @Test
+    void thePageShowsTheTestedCode() throws IOException {
+        String tested = withoutSpace(Files.readString(THIS_FILE));
+        List<String> shown = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(block -> withoutSpace(block.group(1)))
+                .toList();
+        assertThat(shown).hasSize(4).allSatisfy(code -> assertThat(tested).contains(code));
+    }
+
+    private static String withoutSpace(String code) {
+        return code.replaceAll("\\s", "");
+    }
+}
