@@ -1,0 +1,176 @@
+package io.revtree.cli.client;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.protobuf.Message;
+import io.revtree.ChangeId;
+import io.revtree.ChangeKind;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigPreview;
+import io.revtree.Conflict;
+import io.revtree.RevisionId;
+import io.revtree.TransactionId;
+import io.revtree.Violation;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
+import io.revtree.service.json.TreeJson;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reader of the JSON that {@link TreeJson} writes. It passes over members that it does not know, and throws Gson's
+ * exceptions for any other difference. Thread-safe.
+ *
+ * @param schemas reads the nodes
+ */
+record Answers(Schemas schemas) {
+
+    /** Parses an answer or an event, and takes up the schemas in it. */
+    JsonObject parse(String text) {
+        return object(JsonParser.parseString(text));
+    }
+
+    /** Takes up the schemas in a parsed object, and returns it. */
+    JsonObject object(JsonElement element) {
+        schemas.learn(element);
+        return element.getAsJsonObject();
+    }
+
+    static JsonElement member(JsonObject object, String name) {
+        JsonElement member = object.get(name);
+        if (member == null) {
+            throw new JsonParseException("the member " + name + " is missing");
+        }
+        return member;
+    }
+
+    static String text(JsonObject object, String name) {
+        return member(object, name).getAsString();
+    }
+
+    static @Nullable String textOrNull(JsonObject object, String name) {
+        return object.has(name) ? text(object, name) : null;
+    }
+
+    static long number(JsonObject object, String name) {
+        return member(object, name).getAsLong();
+    }
+
+    static List<String> texts(JsonObject object, String name) {
+        return member(object, name).getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsString)
+                .toList();
+    }
+
+    /** Reads each object in a list; none if the list is absent. */
+    static <T> List<T> list(JsonObject object, String name, Function<JsonObject, T> read) {
+        return !object.has(name)
+                ? List.of()
+                : member(object, name).getAsJsonArray().asList().stream()
+                        .map(item -> read.apply(item.getAsJsonObject()))
+                        .toList();
+    }
+
+    static Commit commit(JsonElement element) {
+        JsonObject commit = element.getAsJsonObject();
+        return new Commit(
+                CommitId.parse(text(commit, "id")),
+                RevisionId.parse(text(commit, "revision")),
+                texts(commit, "parents").stream().map(CommitId::parse).toList(),
+                text(commit, "author"),
+                text(commit, "message"),
+                Instant.parse(text(commit, "time")),
+                number(commit, "sequence"),
+                TransactionId.parse(text(commit, "transaction")));
+    }
+
+    /** Reads an object of commits by names. */
+    static SortedMap<String, Commit> commits(JsonElement element) {
+        SortedMap<String, Commit> commits = new TreeMap<>();
+        element.getAsJsonObject().asMap().forEach((name, commit) -> commits.put(name, commit(commit)));
+        return commits;
+    }
+
+    Message node(JsonElement value) {
+        return schemas.node(value.getAsJsonObject());
+    }
+
+    private @Nullable Message nodeOrNull(JsonObject object, String name) {
+        return object.has(name) ? node(member(object, name)) : null;
+    }
+
+    ConfigChange change(JsonObject change) {
+        return new ConfigChange(
+                text(change, "path"),
+                ChangeKind.valueOf(text(change, "kind")),
+                nodeOrNull(change, "before"),
+                nodeOrNull(change, "after"),
+                texts(change, "fields"));
+    }
+
+    FirstChanges changes(JsonObject answer) {
+        return new FirstChanges(list(answer, "changes", this::change), (int) number(answer, "change_count"));
+    }
+
+    List<Conflict> conflicts(JsonObject answer) {
+        return list(
+                answer,
+                "conflicts",
+                conflict -> new Conflict(
+                        text(conflict, "path"),
+                        Objects.requireNonNullElse(textOrNull(conflict, "field"), ""),
+                        nodeOrNull(conflict, "base"),
+                        nodeOrNull(conflict, "ours"),
+                        nodeOrNull(conflict, "theirs")));
+    }
+
+    static List<Violation> violations(JsonObject answer) {
+        return list(
+                answer,
+                "violations",
+                each -> new Violation(
+                        text(each, "path"), text(each, "field"), text(each, "rule"), text(each, "message")));
+    }
+
+    /** Reads the changes that an answer shows, and all that would prevent their commit. */
+    ConfigPreview preview(JsonObject answer) {
+        String id = textOrNull(answer, "change_id");
+        return new ConfigPreview(
+                changes(answer).shown(),
+                conflicts(answer),
+                violations(answer),
+                answer.has("violation_count") ? number(answer, "violation_count") : 0,
+                id == null ? null : ChangeId.parse(id));
+    }
+
+    /** Reads the outcome of a write, with at most so many of its changes. */
+    Outcome outcome(JsonObject answer, int changesMax) {
+        Outcome.Kind kind = Outcome.Kind.valueOf(text(answer, "outcome").toUpperCase(Locale.ROOT));
+        boolean isCommitted = kind == Outcome.Kind.COMMITTED;
+        ConfigPreview all = preview(answer);
+        FirstChanges changes = isCommitted && changesMax == 0
+                ? FirstChanges.NONE
+                : new FirstChanges(
+                        FirstChanges.of(all.changes(), changesMax).shown(), (int) number(answer, "change_count"));
+        return new Outcome(
+                kind,
+                isCommitted ? commit(answer) : null,
+                changes,
+                all.conflicts(),
+                all.violations(),
+                all.violationCount(),
+                all.changeId(),
+                answer.has("undone") ? commit(member(answer, "undone")) : null,
+                nodeOrNull(answer, "result"));
+    }
+}

@@ -1,0 +1,87 @@
+package io.revtree.cli.client;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** One request to the HTTP API, while it is put together. Not thread-safe. */
+final class ApiRequest {
+
+    private final String method;
+    private final String route;
+    private final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private final Map<String, String> parameters = new HashMap<>();
+    private String body = "";
+
+    ApiRequest(String method, String route) {
+        this.method = method;
+        this.route = route;
+    }
+
+    static ApiRequest get(String route) {
+        return new ApiRequest("GET", route);
+    }
+
+    /** Adds a parameter, unless its value is null. */
+    ApiRequest with(String name, @Nullable Object value) {
+        if (value != null) {
+            parameters.put(name, value.toString());
+            query.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
+        }
+        return this;
+    }
+
+    /** Adds a parameter once for each value. */
+    ApiRequest withEach(String name, List<String> values) {
+        values.forEach(value -> with(name, value));
+        return this;
+    }
+
+    /** Adds a parameter that is false by default. */
+    ApiRequest flag(String name, boolean isSet) {
+        return isSet ? with(name, true) : this;
+    }
+
+    ApiRequest header(String name, String value) {
+        headers.put(name, value);
+        return this;
+    }
+
+    ApiRequest body(String json) {
+        body = json;
+        return header("Content-Type", "application/json");
+    }
+
+    String method() {
+        return method;
+    }
+
+    /** Returns the route with the query. */
+    String target() {
+        return route + query;
+    }
+
+    /** Returns the last value of a parameter; empty if there is none. */
+    String parameter(String name) {
+        return parameters.getOrDefault(name, "");
+    }
+
+    Map<String, String> headers() {
+        return headers;
+    }
+
+    byte[] body() {
+        return body.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns whether the request can change the tree, so that a lost answer leaves its outcome unknown. */
+    boolean isWrite() {
+        return !method.equals("GET") && !parameters.containsKey("dry_run");
+    }
+}

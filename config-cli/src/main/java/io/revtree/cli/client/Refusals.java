@@ -1,0 +1,136 @@
+package io.revtree.cli.client;
+
+import com.google.gson.JsonObject;
+import io.revtree.ChangeId;
+import io.revtree.ConfigException;
+import io.revtree.FaultKind;
+import io.revtree.MergeConflictException;
+import io.revtree.RuleViolationException;
+import io.revtree.ShiftedElementException;
+import io.revtree.TransactionId;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.UnknownCommitException;
+import io.revtree.service.json.FaultReason;
+import io.revtree.service.request.RequestException;
+import io.revtree.store.StoreException;
+import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnknownOutcomeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translation of an unsuccessful response into the exception that the service has thrown, or into one that says who else
+ * has answered.
+ *
+ * @param server the URL of the server, for messages
+ * @param hasToken whether requests have a token
+ * @param answers reads the nodes in conflicts and changes
+ */
+record Refusals(String server, boolean hasToken, Answers answers) {
+
+    static String type(HttpURLConnection response) {
+        return Objects.requireNonNullElse(response.getContentType(), "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the exception for a write that may have been carried out. */
+    static UnknownOutcomeException unknownOutcome(String problem, @Nullable Exception cause) {
+        return new UnknownOutcomeException(
+                problem + "; the outcome is unknown, so look whether the change was made before you repeat it", cause);
+    }
+
+    RuntimeException of(ApiRequest request, int status, HttpURLConnection response) throws IOException {
+        boolean isProblem = type(response).startsWith("application/problem+json");
+        InputStream body = response.getErrorStream();
+        if (isProblem && status != 401 && body != null) {
+            JsonObject problem = answers.parse(Connection.text(body));
+            if (problem.has("kind")) {
+                return byServer(request, status, problem);
+            }
+        }
+        RuntimeException fault = isProblem && status == 401 ? withoutLogin() : byOther(request, status, response);
+        response.disconnect();
+        return fault;
+    }
+
+    private StoreException withoutLogin() {
+        return new StoreException(
+                server + (hasToken ? " does not know the token" : " needs a token")
+                        + "; make one there with revtree token NAME --role write, and give it in REVTREE_TOKEN or with --token-file");
+    }
+
+    private RuntimeException byServer(ApiRequest request, int status, JsonObject problem) {
+        String detail = Answers.text(problem, "detail");
+        FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
+        if (reason != null) {
+            return exception(request, reason, problem);
+        }
+        if (status == 404 && detail.startsWith("there is nothing at ")) {
+            return new StoreException(
+                    detail.startsWith("there is nothing at /v1/state;")
+                            ? server
+                                    + " is a server of Revtree 0.2, and --server needs 0.3 or later; upgrade it, or use --store "
+                                    + server
+                            : server + " answers that " + detail.split(";", 2)[0] + "; check the path in the URL");
+        }
+        FaultKind kind = named(FaultKind.values(), Answers.text(problem, "kind"));
+        return switch (kind == null ? FaultKind.INVALID : kind) {
+            case TRY_AGAIN -> new StoreUnavailableException(detail);
+            case OUTCOME_UNKNOWN ->
+                problem.has("transaction")
+                        ? new UnknownCommitException(
+                                TransactionId.parse(Answers.text(problem, "transaction")), detail, null)
+                        : new UnknownOutcomeException(detail);
+            case STORE -> new StoreException(detail);
+            case INTERNAL ->
+                request.isWrite()
+                        ? unknownOutcome(server + ": " + detail, null)
+                        : new StoreException(server + ": " + detail);
+            default -> RequestException.unfit(detail);
+        };
+    }
+
+    private ConfigException exception(ApiRequest request, FaultReason reason, JsonObject problem) {
+        return switch (reason) {
+            case CONFLICTS -> new MergeConflictException(answers.conflicts(problem));
+            case SHIFTED_ELEMENT ->
+                new ShiftedElementException(Answers.text(problem, "path"), Answers.text(problem, "container"));
+            case VIOLATIONS ->
+                new RuleViolationException(Answers.violations(problem), Answers.number(problem, "violation_count"));
+            case UNEXPECTED_CHANGE ->
+                new UnexpectedChangeException(ChangeId.parse(request.parameter("expect")), answers.preview(problem));
+            default -> reason.exception(Answers.textOrNull(problem, "path"), Answers.text(problem, "detail"));
+        };
+    }
+
+    /** Returns the constant with a name; null for one that only a newer server has. */
+    private static <E extends Enum<E>> @Nullable E named(E[] all, @Nullable String name) {
+        return Arrays.stream(all)
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private StoreException byOther(ApiRequest request, int status, HttpURLConnection response) {
+        if (status / 100 == 3) {
+            String target = Objects.requireNonNullElse(response.getHeaderField("Location"), "another URL");
+            return new StoreException(server + " redirects to " + target.split("\\?", 2)[0]
+                    + "; use the URL at which the server itself answers");
+        }
+        String remedy = switch (status) {
+            case 413 -> "raise its limit for requests (client_max_body_size in nginx)";
+            case 401, 403, 407 -> "check its access rules";
+            case 408, 429 -> "try again later";
+            default -> status >= 500 ? "check that the server behind it runs" : "check the host, port and path";
+        };
+        String message = server + " is not a Revtree server: a proxy or another program answers"
+                + (status < 0 ? "" : " " + status) + "; " + remedy;
+        // A proxy also gives up on a server that has done its work.
+        boolean isRefused = status / 100 == 4 || status == 503;
+        return request.isWrite() && !isRefused ? unknownOutcome(message, null) : new StoreException(message);
+    }
+}

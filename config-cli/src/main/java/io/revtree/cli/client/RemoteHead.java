@@ -1,0 +1,32 @@
+package io.revtree.cli.client;
+
+import com.google.gson.JsonObject;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+
+/** The newest state of a served branch, and the writes to that branch. Thread-safe. */
+final class RemoteHead extends RemoteState implements TreeHead {
+
+    private final String branch;
+    private final WriteRequests requests;
+
+    /** @param state an answer of {@code /v1/state} for the branch */
+    RemoteHead(Connection connection, Answers answers, JsonObject state, String branch, WriteRequests requests) {
+        super(connection, answers, state);
+        this.branch = branch;
+        this.requests = requests;
+    }
+
+    @Override
+    public String branch() {
+        return branch;
+    }
+
+    @Override
+    public Outcome write(Write write, WriteOptions options) {
+        return connection.json(
+                requests.of(write, options, branch), answer -> answers.outcome(answer, options.changesMax()));
+    }
+}

@@ -1,0 +1,210 @@
+package io.revtree.cli.client;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
+import io.revtree.FoundNode;
+import io.revtree.PageRequest;
+import io.revtree.Schema;
+import io.revtree.service.ChildSummary;
+import io.revtree.service.Page;
+import io.revtree.service.Place;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.ContentTag;
+import io.revtree.service.request.Search;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.SortedMap;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/** One commit of a served tree. Each read is a request that names this commit. Thread-safe. */
+class RemoteState implements TreeState {
+
+    /** The first page is short, as many readers stop early, and each further one is longer. */
+    private static final int FIRST_PAGE = 20;
+
+    private static final int PAGE_MAX = 1_000;
+
+    final Connection connection;
+    final Answers answers;
+    private final Commit commit;
+    private final Schema schema;
+
+    /** @param state an answer of {@code /v1/state} */
+    RemoteState(Connection connection, Answers answers, JsonObject state) {
+        this.connection = connection;
+        this.answers = answers;
+        this.commit = Answers.commit(Answers.member(state, "commit"));
+        this.schema = answers.schemas().named(state);
+    }
+
+    private ApiRequest read(String route, @Nullable String path) {
+        return ApiRequest.get("/v1/" + route).with("path", path).with("at", commit.id());
+    }
+
+    private ApiRequest content(String path, int depth) {
+        return read("tree", path).with("depth", Math.max(depth, -1));
+    }
+
+    @Override
+    public Commit commit() {
+        return commit;
+    }
+
+    @Override
+    public Schema schema() {
+        return schema;
+    }
+
+    @Override
+    public Place place(String path) {
+        return path.equals("/")
+                ? Place.of(schema.root(), ConfigPath.ROOT)
+                : connection.json(
+                        read("schema", path),
+                        place -> Place.of(schema.root(), ConfigPath.parse(Answers.text(place, "path"))));
+    }
+
+    @Override
+    public boolean exists(String path) {
+        return connection.json(
+                read("exists", path), answer -> Answers.member(answer, "exists").getAsBoolean());
+    }
+
+    @Override
+    public Message get(String path, int depth) {
+        return connection.json(content(path, depth).with("container", false), answers::node);
+    }
+
+    @Override
+    public ContentTag tag(String path, int depth) {
+        return connection.send(content(path, depth).header("If-None-Match", "*"), "application/json", response -> {
+            ContentTag tag = ContentTag.parse(ContentTag.bare(String.valueOf(response.getHeaderField("ETag"))));
+            if (tag == null) {
+                throw new IOException("its ETag is missing or altered");
+            }
+            return tag;
+        });
+    }
+
+    @Override
+    public List<ChildSummary> children(String node) {
+        return connection.json(
+                read("schema", node),
+                place -> Answers.list(place, "children", child -> {
+                    boolean isContainer = Answers.member(child, "container").getAsBoolean();
+                    long count = isContainer
+                            ? Answers.number(child, "count")
+                            : Answers.member(child, "set").getAsBoolean() ? 1 : 0;
+                    return new ChildSummary(Answers.text(child, "name"), isContainer, count);
+                }));
+    }
+
+    @Override
+    public long count(String container) {
+        return connection.json(read("keys", container).with("limit", 1), answer -> Answers.number(answer, "count"));
+    }
+
+    @Override
+    public Stream<String> keys(String container) {
+        return keys(container, null, "");
+    }
+
+    @Override
+    public Page<String> keys(String container, PageRequest page) {
+        return Page.of(keys(container, page.after(), page.beginning()), page.limit());
+    }
+
+    private Stream<String> keys(String container, @Nullable String after, String beginning) {
+        return pages(
+                (@Nullable String last) ->
+                        read("keys", container).with("begins", beginning).with("after", last == null ? after : last),
+                page -> Answers.texts(page, "keys"));
+    }
+
+    @Override
+    public Stream<Message> list(String container, int depth) {
+        return pages(
+                        (@Nullable JsonObject last) -> content(container, depth)
+                                .with("container", true)
+                                .with("after", last == null ? null : Answers.text(last, "key")),
+                        page -> Answers.list(page, "items", item -> item))
+                .map(item -> answers.node(Answers.member(item, "value")));
+    }
+
+    @Override
+    public Stream<FoundNode> find(Search search) {
+        return pages(
+                (@Nullable FoundNode last) -> read("find", null)
+                        .with("pattern", search.pattern())
+                        .withEach("where", search.where())
+                        .with("after", last == null ? search.after() : last.path()),
+                page -> Answers.list(
+                        page,
+                        "items",
+                        item -> new FoundNode(
+                                Answers.text(item, "path"), answers.node(Answers.member(item, "value")))));
+    }
+
+    @Override
+    public Stream<Commit> log(@Nullable String path) {
+        return pages(
+                (@Nullable Commit last) -> last == null
+                        ? read("log", path)
+                        : ApiRequest.get("/v1/log")
+                                .with("path", path)
+                                .with("at", last.parents().get(0)),
+                page -> Answers.list(page, "commits", Answers::commit));
+    }
+
+    @Override
+    public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
+        return connection.json(
+                read("blame", path).flag("first_parent", isFirstParent).flag("cleared", hasCleared),
+                answer -> Answers.commits(Answers.member(answer, "fields")));
+    }
+
+    /**
+     * Returns the items of all pages. The first page is read at once, so a wrong request fails here; each other one when
+     * the stream reaches it.
+     *
+     * @param request returns the request for the page after an item, or after null for the first one
+     */
+    private <T> Stream<T> pages(Function<@Nullable T, ApiRequest> request, Function<JsonObject, List<T>> items) {
+        record Read<T>(List<T> items, int limit, boolean isLast) {}
+        BiFunction<@Nullable T, Integer, Read<T>> read = (last, limit) -> connection.json(
+                request.apply(last).with("limit", limit),
+                page -> new Read<>(items.apply(page), limit, !page.has("next")));
+        Iterator<T> all = new Iterator<>() {
+            private Read<T> page = read.apply(null, FIRST_PAGE);
+            private int position;
+
+            @Override
+            public boolean hasNext() {
+                if (position > 0 && position == page.items().size() && !page.isLast()) {
+                    page = read.apply(page.items().get(position - 1), Math.min(page.limit() * 10, PAGE_MAX));
+                    position = 0;
+                }
+                return position < page.items().size();
+            }
+
+            @Override
+            public T next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return page.items().get(position++);
+            }
+        };
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(all, Spliterator.ORDERED), false);
+    }
+}

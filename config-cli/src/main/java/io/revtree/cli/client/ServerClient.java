@@ -1,0 +1,247 @@
+package io.revtree.cli.client;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.ConfigChange;
+import io.revtree.DeletedBranch;
+import io.revtree.NodeNotFoundException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.Schema;
+import io.revtree.TransactionId;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.Comparison;
+import io.revtree.service.Feed;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.RequestException;
+import io.revtree.store.InvalidStoreUrlException;
+import io.revtree.store.StoreException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The service of a server, over its HTTP API. Answers and exceptions are those of the service behind it. A server that
+ * cannot be reached is a {@link StoreException}, as a store is. Thread-safe.
+ */
+public final class ServerClient implements TreeService, AutoCloseable {
+
+    private final Answers answers = new Answers(new Schemas());
+    private final JsonCodec codec = JsonCodec.ofSchemas(this::schemaOf, Schema::root, Schema::anyTypes);
+    private final Connection connection;
+    private final Consumer<String> warnings;
+    private final Queue<Closeable> open = new ConcurrentLinkedQueue<>();
+
+    /** Null until the server has told a state. */
+    private volatile @Nullable String branch;
+
+    private ServerClient(ServerAddress address, @Nullable String token, Consumer<String> warnings) {
+        this.connection = new Connection(address, token, answers);
+        this.warnings = warnings;
+    }
+
+    /**
+     * Returns the client of a server. The first call of the service makes the first request.
+     *
+     * @param url the URL, perhaps with a path prefix and the options {@code ca}, {@code cert}, {@code key},
+     *     {@code connectTimeout} and {@code requestTimeout}
+     * @param token the token; null for a server without logins, or a login by a client certificate
+     * @param warnings takes a line for each fault that a watch outlasts
+     * @throws InvalidStoreUrlException if the URL is wrong
+     */
+    public static ServerClient connect(String url, @Nullable String token, Consumer<String> warnings) {
+        if (token != null && !token.matches("[!-~]+")) {
+            throw RequestException.malformed(
+                    "the token is empty, or has spaces or special characters; give it as revtree token prints it");
+        }
+        return new ServerClient(ServerAddress.parse(url), token, warnings);
+    }
+
+    @Override
+    public String branch() {
+        String known = branch;
+        return known != null ? known : head(null).branch();
+    }
+
+    /** Returns the connection once a state has come over it. That proves a server of this API, and brings a schema. */
+    private Connection checked() {
+        String unused = branch();
+        return connection;
+    }
+
+    @Override
+    public TreeHead head(@Nullable String name) {
+        return connection.json(ApiRequest.get("/v1/state").with("branch", name), state -> {
+            String served = Answers.text(state, "default_branch");
+            TreeHead head =
+                    new RemoteHead(connection, answers, state, name == null ? served : name, new WriteRequests(codec));
+            branch = served;
+            return head;
+        });
+    }
+
+    @Override
+    public TreeState at(@Nullable String revision) {
+        return connection.json(ApiRequest.get("/v1/state").with("at", revision), state -> {
+            TreeState read = new RemoteState(connection, answers, state);
+            branch = Answers.text(state, "default_branch");
+            return read;
+        });
+    }
+
+    @Override
+    public Comparison diff(DiffRequest request) {
+        return checked().send(comparing(request), "application/json", response -> {
+            RemoteDiff diff = new RemoteDiff(response.getInputStream(), answers);
+            closeLater(diff);
+            return new Comparison(diff, diff.mergeBase());
+        });
+    }
+
+    @Override
+    public String jsonPatch(DiffRequest request) {
+        return checked()
+                .send(
+                        comparing(request).flag("json_patch", true),
+                        "application/json-patch+json",
+                        response -> Connection.text(response.getInputStream()).stripTrailing());
+    }
+
+    private static ApiRequest comparing(DiffRequest request) {
+        return ApiRequest.get("/v1/diff")
+                .with("from", request.from())
+                .with("to", request.to())
+                .with("path", request.path())
+                .flag("merge_base", request.isFromMergeBase());
+    }
+
+    @Override
+    public @Nullable FirstChanges changes(Commit commit, int max) {
+        return checked()
+                .json(
+                        ApiRequest.get("/v1/commits/" + commit.id()).with("changes", max),
+                        answer -> Optional.ofNullable(answer.has("changes") ? answers.changes(answer) : null))
+                .orElse(null);
+    }
+
+    @Override
+    public List<ConfigChange> summary(Commit commit, @Nullable String path, int max) {
+        List<ConfigChange> first = new ArrayList<>();
+        try {
+            for (CommitId parent : commit.parents().stream().limit(1).toList()) {
+                diff(new DiffRequest(parent.toString(), commit.id().toString(), path, false))
+                        .changes()
+                        .forEach(change -> {
+                            if (first.size() < max) {
+                                first.add(change);
+                            }
+                        });
+            }
+            return first;
+        } catch (PrunedRevisionException | NodeNotFoundException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public boolean landed(TransactionId transaction) {
+        return checked()
+                .json(
+                        ApiRequest.get("/v1/transactions/" + transaction),
+                        answer -> Answers.member(answer, "committed").getAsBoolean());
+    }
+
+    @Override
+    public SortedMap<String, Commit> refs(RefKind kind) {
+        return checked().json(ApiRequest.get(route(kind)), Answers::commits);
+    }
+
+    @Override
+    public List<DeletedBranch> deletedBranches() {
+        return checked()
+                .json(
+                        ApiRequest.get("/v1/deleted-branches"),
+                        answer -> Answers.list(
+                                answer,
+                                "items",
+                                item -> new DeletedBranch(
+                                        Answers.text(item, "name"),
+                                        Answers.commit(Answers.member(item, "commit")),
+                                        Instant.parse(Answers.text(item, "until")))));
+    }
+
+    @Override
+    public Commit setRef(RefKind kind, String name, @Nullable String revision, RefCondition condition) {
+        return checked().json(writing("PUT", kind, name, condition).with("at", revision), Answers::commit);
+    }
+
+    @Override
+    public void deleteRef(RefKind kind, String name, RefCondition condition) {
+        var unused = checked().send(writing("DELETE", kind, name, condition), "application/json", response -> true);
+    }
+
+    private static ApiRequest writing(String method, RefKind kind, String name, RefCondition condition) {
+        ApiRequest request = new ApiRequest(method, route(kind)).with("name", name);
+        List<String> commits = condition.commits();
+        if (commits != null) {
+            request =
+                    request.header("If-Match", commits.isEmpty() ? "*" : "\"" + String.join("\", \"", commits) + "\"");
+        }
+        return condition.mustBeAbsent() ? request.header("If-None-Match", "*") : request;
+    }
+
+    private static String route(RefKind kind) {
+        return kind == RefKind.TAG ? "/v1/tags" : "/v1/branches";
+    }
+
+    @Override
+    public Feed feed(@Nullable String name, String pattern) {
+        return new RemoteFeed(this, connection, answers, head(name), pattern);
+    }
+
+    @Override
+    public Schema schemaOf(Descriptor type) {
+        var unused = checked();
+        return answers.schemas().of(type);
+    }
+
+    @Override
+    public JsonCodec codec() {
+        return codec;
+    }
+
+    void warn(String line) {
+        warnings.accept(line);
+    }
+
+    /** Makes something end with this client at the latest. */
+    void closeLater(Closeable resource) {
+        open.add(resource);
+    }
+
+    /** Ends all watches, and deletes the temporary files of comparisons. */
+    @Override
+    public void close() {
+        for (Closeable resource = open.poll(); resource != null; resource = open.poll()) {
+            try {
+                resource.close();
+            } catch (IOException e) {
+                warn("a temporary file was not closed: " + e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.revtree.cli.client;
+
+import com.google.gson.stream.JsonWriter;
+import com.google.protobuf.Message;
+import io.revtree.MergeChoice;
+import io.revtree.json.JsonCodec;
+import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Condition;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+
+/**
+ * Translation of a {@link Write} into a request.
+ *
+ * @param codec writes the values of edits
+ */
+record WriteRequests(JsonCodec codec) {
+
+    ApiRequest of(Write write, WriteOptions options, String branch) {
+        Choices choices = options.choices();
+        return route(write)
+                .with("branch", branch)
+                .flag("dry_run", options.isDryRun())
+                .with("expect", options.expect())
+                // The refusal of an unexpected change has all that the commit would change.
+                .with("changes", options.expect() == null ? options.changesMax() : Integer.MAX_VALUE)
+                .with("result", options.result())
+                .withEach("take", choices.take())
+                .with("onto", choices.onto())
+                .flag("in_advance", choices.isInAdvance())
+                .body(body(write, options));
+    }
+
+    private static ApiRequest route(Write write) {
+        if (write instanceof Write.Restore restore) {
+            return post("restore")
+                    .with("path", restore.path())
+                    .with("rev", restore.revision())
+                    .with("base", restore.base());
+        }
+        if (write instanceof Write.Merge merge) {
+            return post("merge").with("rev", merge.revision());
+        }
+        if (write instanceof Write.Revert revert) {
+            return post("revert").with("rev", revert.revision());
+        }
+        if (write instanceof Write.CherryPick pick) {
+            return post("cherry-pick").with("rev", pick.revision());
+        }
+        return write instanceof Write.Undo undo ? post("undo").with("path", undo.path()) : post("commits");
+    }
+
+    private static ApiRequest post(String route) {
+        return new ApiRequest("POST", "/v1/" + route);
+    }
+
+    private String body(Write write, WriteOptions options) {
+        StringWriter text = new StringWriter();
+        try (JsonWriter out = new JsonWriter(text)) {
+            out.setSerializeNulls(false);
+            out.beginObject();
+            out.name("message").value(options.message());
+            out.name("decisions").beginArray();
+            for (Choices.Decision decision : options.choices().decisions()) {
+                if (decision.side() != MergeChoice.LEAVE) {
+                    out.beginObject();
+                    out.name("path").value(decision.path()).name("field").value(decision.field());
+                    out.name("side").value(decision.side().name().toLowerCase(Locale.ROOT));
+                    out.endObject();
+                }
+            }
+            out.endArray();
+            if (write instanceof Write.Edits edits) {
+                edits(out, edits);
+            }
+            out.endObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // a StringWriter does not throw
+        }
+        return text.toString();
+    }
+
+    private void edits(JsonWriter out, Write.Edits edits) throws IOException {
+        out.name("base").value(edits.base());
+        out.name("require").beginArray();
+        for (Condition condition : edits.conditions()) {
+            condition(out.beginObject(), condition);
+            out.endObject();
+        }
+        out.endArray();
+        out.name("edits").beginArray();
+        for (Edit edit : edits.edits()) {
+            edit(out.beginObject().name("path").value(edit.path()), edit);
+            out.endObject();
+        }
+        out.endArray();
+    }
+
+    private static void condition(JsonWriter out, Condition condition) throws IOException {
+        if (condition instanceof Condition.Unchanged unchanged) {
+            out.name("path").value(unchanged.path());
+        } else if (condition instanceof Condition.Absent absent) {
+            out.name("path").value(absent.path()).name("exists").value(false);
+        } else if (condition instanceof Condition.Present present) {
+            out.name("path").value(present.path()).name("exists").value(true);
+        } else if (condition instanceof Condition.Tagged tagged) {
+            out.name("path").value(tagged.path()).name("depth").value(tagged.isWhole() ? "all" : "0");
+            TreeJson.texts(out, "etag", tagged.tags());
+        }
+    }
+
+    private void edit(JsonWriter out, Edit edit) throws IOException {
+        if (edit instanceof Edit.Put put) {
+            op(out, "put", put.value()).name("depth").value(put.isWhole() ? "all" : "0");
+        } else if (edit instanceof Edit.Add add) {
+            op(out, "add", add.value()).name("needs_key").value(add.needsKey());
+        } else if (edit instanceof Edit.PutChildren put) {
+            out.name("op").value("replace").name("value").beginArray();
+            for (Message child : put.children()) {
+                out.jsonValue(codec.line(child));
+            }
+            out.endArray();
+        } else if (edit instanceof Edit.Update update) {
+            patch(out, update.patch());
+        } else {
+            out.name("op").value("remove");
+        }
+    }
+
+    private void patch(JsonWriter out, Patch patch) throws IOException {
+        if (patch instanceof Patch.Merge merge) {
+            out.name("op")
+                    .value("patch")
+                    .name("value")
+                    .jsonValue(merge.changes().parse().toString());
+        } else if (patch instanceof Patch.Fields fields) {
+            TreeJson.texts(op(out, "set", fields.values()), "fields", fields.names());
+        } else if (patch instanceof Patch.Leaves leaves) {
+            TreeJson.texts(op(out, "update", leaves.values()), "fields", leaves.mask());
+        } else if (patch instanceof Patch.Assigned assigned) {
+            TreeJson.texts(out.name("op").value("assign"), "value", assigned.assignments());
+        }
+    }
+
+    private JsonWriter op(JsonWriter out, String op, Message value) throws IOException {
+        return out.name("op").value(op).name("value").jsonValue(codec.line(value));
+    }
+}
