@@ -6,7 +6,7 @@ import grpc
 from google.protobuf import any_pb2, descriptor_pool, message_factory
 from revtree.v1 import tree_pb2, tree_pb2_grpc
 
-server, token = sys.argv[1:]
+server, token, *certificate = sys.argv[1:]
 login = [("authorization", "Bearer " + token)]
 
 
@@ -21,7 +21,15 @@ def message_class(schema):
     return message_factory.MessageFactory(pool).GetPrototype(descriptor)  # before protobuf 4.22
 
 
-with grpc.insecure_channel(server) as channel:
+def connect():
+    """Returns a channel, which has TLS if the certificate of the server was given."""
+    if not certificate:
+        return grpc.insecure_channel(server)
+    with open(certificate[0], "rb") as file:
+        return grpc.secure_channel(server, grpc.ssl_channel_credentials(file.read()))
+
+
+with connect() as channel:
     tree = tree_pb2_grpc.TreeStub(channel)
     Device = message_class(tree.GetSchema(tree_pb2.GetSchemaRequest(path="/devices"), metadata=login, timeout=60))
 
@@ -68,3 +76,9 @@ with grpc.insecure_channel(server) as channel:
         raise AssertionError("an old etag was accepted")
     except grpc.RpcError as refused:
         assert refused.code() == grpc.StatusCode.ABORTED, refused
+
+    try:
+        tree.Commit(tree_pb2.CommitRequest(message="x" * (1 << 20)), timeout=60)
+        raise AssertionError("a call without a token was accepted")
+    except grpc.RpcError as refused:
+        assert refused.code() == grpc.StatusCode.UNAUTHENTICATED, refused

@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Objects;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
@@ -21,29 +20,20 @@ public final class Call {
 
     private final Request request;
     private final Caller caller;
+    private final TreeService tree;
     private final Parameters parameters;
     private final BodyLimit bodyLimit;
     private final MemoryBudget.Share memory;
     private @Nullable RequestBody body;
-    private @Nullable TreeService tree;
     private @Nullable TreeHead head;
 
-    Call(Request request, Caller caller, BodyLimit bodyLimit, MemoryBudget.Share memory) {
-        this(request, caller, Parameters.parse(request.getHttpURI().getQuery()), bodyLimit, memory);
-    }
-
-    private Call(
-            Request request, Caller caller, Parameters parameters, BodyLimit bodyLimit, MemoryBudget.Share memory) {
+    Call(Request request, Caller caller, TreeService tree, BodyLimit bodyLimit, MemoryBudget.Share memory) {
         this.request = request;
         this.caller = caller;
-        this.parameters = parameters;
+        this.tree = tree;
+        this.parameters = Parameters.parse(request.getHttpURI().getQuery());
         this.bodyLimit = bodyLimit;
         this.memory = memory;
-    }
-
-    /** Returns this call with parameters that come from somewhere else than its URL. */
-    Call with(Parameters others) {
-        return new Call(request, caller, others, bodyLimit, memory);
     }
 
     public Request request() {
@@ -54,14 +44,9 @@ public final class Call {
         return caller;
     }
 
-    /** Gives the call the service of its caller. */
-    void serve(TreeService service) {
-        tree = service;
-    }
-
     /** Returns the tree as the caller sees it. */
     public TreeService tree() {
-        return Objects.requireNonNull(tree);
+        return tree;
     }
 
     /** Returns the state that the parameter {@code at} names; by default the newest one. */
@@ -113,32 +98,15 @@ public final class Call {
     }
 
     /**
-     * Refuses callers with a lesser role.
-     *
-     * @throws HttpFault if the caller's role does not include the one given
-     */
-    void require(Role role) {
-        if (!caller.role().includes(role)) {
-            String needed = role.name().toLowerCase(Locale.ROOT);
-            throw new HttpFault(
-                    403,
-                    FaultKind.REFUSED,
-                    caller.name() + " has the role " + caller.role().name().toLowerCase(Locale.ROOT)
-                            + ", and this needs " + needed + "; use a token with that role");
-        }
-        if (role != Role.READ) {
-            request.setAttribute(ReplyStream.OF_WRITE, true);
-        }
-    }
-
-    /**
      * Receives the body, and then answers.
      *
      * @param answer called once, in this or another thread
      */
     void receive(Runnable answer) {
-        body = new RequestBody(request, bodyLimit, memory, answer);
-        body.run();
+        RequestBody.receive(request, bodyLimit, memory, received -> {
+            body = received;
+            answer.run();
+        });
     }
 
     /** Returns the media type of the body, without its parameters; empty if the request names none. */
@@ -194,9 +162,5 @@ public final class Call {
     /** Gives the reserved memory back. */
     void endWork() {
         memory.endWork();
-    }
-
-    int bodyBytesMax() {
-        return bodyLimit.bytesMax();
     }
 }

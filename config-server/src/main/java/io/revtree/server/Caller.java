@@ -1,5 +1,8 @@
 package io.revtree.server;
 
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,8 +20,22 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
         this(name, role, byCookie, () -> true);
     }
 
+    /**
+     * Refuses a caller with a lesser role.
+     *
+     * @throws Refusal if the caller's role does not include the one given
+     */
+    public void require(Role needed) {
+        if (!role.includes(needed)) {
+            throw new Refusal(
+                    Reason.FORBIDDEN,
+                    name + " has the role " + role.name().toLowerCase(Locale.ROOT) + ", and this needs "
+                            + needed.name().toLowerCase(Locale.ROOT) + "; use a token with that role");
+        }
+    }
+
     /** Returns whether the caller may still do what the role allows. The token may have been removed since the login. */
-    boolean isLoggedIn() {
+    public boolean isLoggedIn() {
         try {
             return login.getAsBoolean();
         } catch (HttpFault e) {

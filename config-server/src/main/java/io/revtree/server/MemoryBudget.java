@@ -1,12 +1,14 @@
 package io.revtree.server;
 
-import io.revtree.FaultKind;
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  *   <li><em>Transit</em> has long headers, the beginnings of bodies, and short responses that the client has not read
  *       yet. Nobody waits for it.
  *   <li><em>Bodies</em> has room for the whole of each longer body. A request waits for it without a thread.
- *   <li><em>Work</em> has the parsed forms, as {@link JsonCost} and {@link MessageCost} estimate them.
+ *   <li><em>Work</em> has the parsed forms, as each protocol estimates them.
  * </ol>
  *
  * The pools have 8, 32 and 96 MiB in a heap of 256 MiB. Work gets more than half of any heap beyond that. The cache of
  * the tree has another quarter of the heap. Thread-safe.
  */
-final class MemoryBudget {
+public final class MemoryBudget {
 
     /** Work that needs no reservation, since the number of requests that are worked on bounds its sum. */
     private static final long SMALL_WORK_BYTES = 128 << 10;
@@ -38,7 +40,7 @@ final class MemoryBudget {
     private static final int HEAP_BYTES_PER_REQUEST = 16 << 10;
 
     /** Length of a head, and of a response, that is included in {@link #HEAP_BYTES_PER_REQUEST}. */
-    static final int FREE_BYTES = 4 << 10;
+    public static final int FREE_BYTES = 4 << 10;
 
     private static final String SHARE = Share.class.getName();
 
@@ -56,7 +58,7 @@ final class MemoryBudget {
      * @param waitMillisMax how long a request waits for each pool
      * @param server has the threads, once it has started
      */
-    MemoryBudget(long heapBytes, long waitMillisMax, Supplier<Server> server) {
+    public MemoryBudget(long heapBytes, long waitMillisMax, Supplier<Server> server) {
         long heap = Math.min(heapBytes, 1L << 40); // a heap can have no limit
         this.requests = new Semaphore((int) (heap / HEAP_BYTES_PER_REQUEST));
         this.transit = new Semaphore((int) Math.min(Math.min(heap / 32, 4 * MIB + heap / 64), Integer.MAX_VALUE));
@@ -68,21 +70,25 @@ final class MemoryBudget {
     }
 
     /** Returns the size of the largest body that can be received. */
-    long bodyBytesMax() {
+    public long bodyBytesMax() {
         return bodiesBytes / 2;
     }
 
     /** Returns the greatest cost of a request that can be worked on. */
-    long workBytesMax() {
+    public long workBytesMax() {
         return workBytes;
     }
 
-    /** Returns an empty share for a request, which ends with it; null if too many requests are open. */
-    @Nullable
-    Share open(Request request) {
+    /**
+     * Returns an empty share for a request, which ends with it. If too many requests are open, it resets this one and
+     * returns null: a response would be one more thing that a client can leave unread.
+     */
+    public @Nullable Share open(Request request, Callback callback) {
         if (!requests.tryAcquire()) {
+            callback.failed(new Request.Handler.AbortException("too many requests are open"));
             return null;
         }
+        request.addIdleTimeoutListener(timeout -> false); // clients can be too slow, but the work may take long
         Share share = new Share();
         request.setAttribute(SHARE, share);
         Request.addCompletionListener(request, fault -> {
@@ -94,12 +100,12 @@ final class MemoryBudget {
     }
 
     /** Takes memory for a part of a response; returns false if there is none. */
-    static boolean tryHold(Request request, int bytes) {
+    public static boolean tryHold(Request request, int bytes) {
         return !(request.getAttribute(SHARE) instanceof Share share) || share.tryHold(bytes);
     }
 
     /** Memory that one request holds. Thread-safe. */
-    final class Share {
+    public final class Share {
 
         // Guarded by this.
         private int transitBytes;
@@ -107,6 +113,17 @@ final class MemoryBudget {
         private int reservedKib;
 
         private Share() {}
+
+        /**
+         * Takes memory for the URL and the headers of the request.
+         *
+         * @throws Refusal if there is none
+         */
+        public void holdHead(Request request) {
+            if (!tryHold(Math.max(0, HeadCost.of(request) - FREE_BYTES))) {
+                throw new Refusal(Reason.BUSY, "the server has no memory left for long URLs and headers; try again");
+            }
+        }
 
         /** Takes memory for bytes in transit; returns false if there is none. */
         synchronized boolean tryHold(int bytes) {
@@ -128,7 +145,7 @@ final class MemoryBudget {
          * @param granted called when there is room, in this or another thread
          * @param refuse called instead if there is none in time
          */
-        void awaitRoom(long bytes, Runnable granted, Consumer<HttpFault> refuse) {
+        void awaitRoom(long bytes, Runnable granted, Consumer<Refusal> refuse) {
             Runnable taken = () -> {
                 synchronized (this) {
                     bodyBytes = bytes;
@@ -153,17 +170,16 @@ final class MemoryBudget {
         /**
          * Waits for memory to work in. This replaces the reservation before, whose objects must be garbage.
          *
-         * @throws HttpFault if there can never be that much, or there is not in time
+         * @throws Refusal if there can never be that much, or there is not in time
          */
-        void reserve(long bytes) {
+        public void reserve(long bytes) {
             endWork();
             if (bytes <= SMALL_WORK_BYTES) {
                 return;
             }
             if (bytes > workBytes) {
-                throw new HttpFault(
-                        413,
-                        FaultKind.TOO_LARGE,
+                throw new Refusal(
+                        Reason.TOO_LARGE,
                         "the request has too many or too long values: it needs about " + ((bytes >> 20) + 1)
                                 + " MiB of memory, and the server has " + (workBytes >> 20)
                                 + " MiB for requests; send the edits in several requests, or give the server a"
@@ -171,7 +187,7 @@ final class MemoryBudget {
             }
             int kib = (int) ((bytes + KIB - 1) / KIB);
             if (!awaitWork(kib)) {
-                throw new HttpFault(503, FaultKind.TRY_AGAIN, "other requests use the server's memory; try again");
+                throw new Refusal(Reason.BUSY, "other requests use the server's memory; try again");
             }
             synchronized (this) {
                 reservedKib = kib;
@@ -188,7 +204,7 @@ final class MemoryBudget {
         }
 
         /** Gives back what {@link #reserve} has taken. */
-        synchronized void endWork() {
+        public synchronized void endWork() {
             workKib.release(reservedKib);
             reservedKib = 0;
         }

@@ -1,14 +1,13 @@
 package io.revtree.server;
 
-import io.revtree.ConfigRoot;
-import io.revtree.FaultKind;
+import io.revtree.service.TreeService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answer to {@code GET /readyz}: whether the store can be read. Load balancers ask without a login, so the store is asked
+ * Readiness of the server: whether the store can be read. Load balancers ask without a login, so the store is asked
  * at most once a second, by one request at a time, and its faults are only in the log. Thread-safe.
  */
 final class Readiness {
@@ -17,16 +16,16 @@ final class Readiness {
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ConfigRoot root;
+    private final TreeService tree;
     private final ReentrantLock check = new ReentrantLock();
     private volatile long checked = System.nanoTime() - FRESH_NANOS;
     private volatile boolean isReady = true;
 
-    Readiness(ConfigRoot root) {
-        this.root = root;
+    Readiness(TreeService tree) {
+        this.tree = tree;
     }
 
-    Reply reply() {
+    boolean isReady() {
         if (System.nanoTime() - checked >= FRESH_NANOS && check.tryLock()) {
             try {
                 isReady = canBeRead();
@@ -35,15 +34,12 @@ final class Readiness {
                 check.unlock();
             }
         }
-        if (!isReady) {
-            throw new HttpFault(503, FaultKind.TRY_AGAIN, "the store cannot be read; the server's log has more");
-        }
-        return Reply.text("text/plain", "ok\n");
+        return isReady;
     }
 
     private boolean canBeRead() {
         try {
-            var unused = root.refresh();
+            var unused = tree.head(null);
             return true;
         } catch (RuntimeException e) {
             LOG.warn("the store cannot be read: {}", e.getMessage());

@@ -1,10 +1,12 @@
 package io.revtree.server;
 
-import io.revtree.FaultKind;
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Body of a request, received without a thread that waits for the client. Its size is limited, and so is its time. A long
  * one is read on only when the {@link MemoryBudget} has room for all of it.
  */
-final class RequestBody implements Runnable {
+public final class RequestBody implements Runnable {
 
     /** Number of bytes by which a body may lag behind the lowest data rate, since a client can be slow for a moment. */
     private static final int LATE_BYTES_MAX = 3_000;
@@ -29,7 +31,7 @@ final class RequestBody implements Runnable {
     private final Request request;
     private final BodyLimit limit;
     private final MemoryBudget.Share memory;
-    private final Runnable received;
+    private final Consumer<RequestBody> received;
     private long began = System.nanoTime();
     private byte[] bytes = new byte[0];
     private int size;
@@ -41,25 +43,26 @@ final class RequestBody implements Runnable {
     private int room = -1;
 
     private boolean holdsWaitingBytes;
-    private @Nullable HttpFault fault;
+    private @Nullable Refusal fault;
 
-    /**
-     * Creates a body; {@link #run} begins to receive it.
-     *
-     * @param received called once, when the body is there or has failed
-     */
-    RequestBody(Request request, BodyLimit limit, MemoryBudget.Share memory, Runnable received) {
+    private RequestBody(Request request, BodyLimit limit, MemoryBudget.Share memory, Consumer<RequestBody> received) {
         this.request = request;
         this.limit = limit;
         this.memory = memory;
         this.received = received;
     }
 
+    /** Receives a body, and hands it over in this or another thread, also if it has failed. */
+    public static void receive(
+            Request request, BodyLimit limit, MemoryBudget.Share memory, Consumer<RequestBody> received) {
+        new RequestBody(request, limit, memory, received).run();
+    }
+
     /** Takes what has arrived; the server calls this again when there is more. */
     @Override
     public void run() {
         if (request.getLength() > limit.bytesMax()) {
-            fault = tooLarge(request, limit.bytesMax());
+            fault = limit.tooLarge();
         }
         boolean isWhole = false;
         while (fault == null && !isWhole) {
@@ -110,26 +113,27 @@ final class RequestBody implements Runnable {
     /** Returns the length that the client has announced, or else the greatest one. */
     private int expectedLength() {
         long length = request.getLength();
-        if (length < 0 && GrpcReply.isFor(request)) {
-            length = GrpcFrame.length(
-                    size > 0 || unkept == null ? ByteBuffer.wrap(bytes, 0, size) : unkept.getByteBuffer());
+        if (length < 0) {
+            ByteBuffer beginning =
+                    size > 0 || unkept == null ? ByteBuffer.wrap(bytes, 0, size) : unkept.getByteBuffer();
+            length = limit.form().length().applyAsLong(beginning);
         }
         return (int) (length < 0 ? limit.bytesMax() : Math.min(length, limit.bytesMax()));
     }
 
-    private @Nullable HttpFault faultOf(Content.Chunk chunk) {
+    private @Nullable Refusal faultOf(Content.Chunk chunk) {
         if (Content.Chunk.isFailure(chunk)) {
             Throwable failure = chunk.getFailure();
             return failure instanceof TimeoutException
                     ? tooSlow()
-                    : new HttpFault(400, FaultKind.INVALID, "the body ended early: " + failure.getMessage(), failure);
+                    : new Refusal(Reason.MALFORMED, "the body ended early: " + failure.getMessage(), failure);
         }
         long length = (long) size + chunk.remaining();
         if (length > limit.bytesMax()) {
-            return tooLarge(request, limit.bytesMax());
+            return limit.tooLarge();
         }
         if (room >= 0 && length > room) {
-            return HttpFault.badRequest("the method takes one message");
+            return new Refusal(Reason.MALFORMED, "the " + limit.form().noun() + " is longer than it has announced");
         }
         double dueBytes = limit.bytesPerSecondMin() * ((System.nanoTime() - began) / NANOS_PER_SECOND);
         return !chunk.isLast() && length + LATE_BYTES_MAX < dueBytes ? tooSlow() : null;
@@ -154,34 +158,22 @@ final class RequestBody implements Runnable {
         bytes = size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
         memory.unhold(holdsWaitingBytes ? WAITING_BYTES : 0);
         memory.shrinkRoom(size);
-        received.run();
+        received.accept(this);
     }
 
     /**
      * Returns the content, which the caller must not change.
      *
-     * @throws HttpFault if the body is too large, too slow or not whole, or there was no room for it in time
+     * @throws Refusal if the body is too large, too slow or not whole, or there was no room for it in time
      */
-    byte[] bytes() {
+    public byte[] bytes() {
         if (fault != null) {
             throw fault;
         }
         return bytes;
     }
 
-    /** Returns the fault for a body, or a message in it, that exceeds a size. */
-    static HttpFault tooLarge(Request request, int bytesMax) {
-        String problem = " is larger than " + bytesMax + " bytes; ";
-        if (!GrpcReply.isFor(request)) {
-            return new HttpFault(413, FaultKind.TOO_LARGE, "the body" + problem + "send the edits in several requests");
-        }
-        String remedy = GrpcApi.COMMIT.equals(request.getHttpURI().getPath())
-                ? "send the edits in several calls"
-                : "only Commit takes large messages";
-        return new HttpFault(413, FaultKind.TOO_LARGE, "the message" + problem + remedy);
-    }
-
-    private static HttpFault tooSlow() {
-        return new HttpFault(408, FaultKind.TRY_AGAIN, "the body arrives too slowly; send the request again");
+    private static Refusal tooSlow() {
+        return new Refusal(Reason.TOO_SLOW, "the body arrives too slowly; send the request again");
     }
 }

@@ -1,6 +1,7 @@
 package io.revtree.server;
 
-import io.revtree.FaultKind;
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -17,10 +18,11 @@ import org.eclipse.jetty.util.thread.Scheduler;
  * arrival without a thread, so that a store which does not answer leaves threads for requests that do not need it.
  * Thread-safe.
  */
-final class RequestLimit {
+public final class RequestLimit {
 
     private static final int WAITING_MAX = 1_000;
 
+    private final int waitingMax;
     private final long waitMillisMax;
     private final Supplier<Server> server;
 
@@ -41,7 +43,13 @@ final class RequestLimit {
      * @param waitMillisMax how long another one waits for its turn
      * @param server has the threads, once it has started
      */
-    RequestLimit(long amountMax, long waitMillisMax, Supplier<Server> server) {
+    public RequestLimit(long amountMax, long waitMillisMax, Supplier<Server> server) {
+        this(amountMax, WAITING_MAX, waitMillisMax, server);
+    }
+
+    /** Creates a limit for which a given number of requests may wait. */
+    public RequestLimit(long amountMax, int waitingMax, long waitMillisMax, Supplier<Server> server) {
+        this.waitingMax = waitingMax;
         this.free = amountMax;
         this.waitMillisMax = waitMillisMax;
         this.server = server;
@@ -53,7 +61,7 @@ final class RequestLimit {
      * @param work answers it, and throws nothing
      * @param refuse called instead if too many requests wait, or this one has waited for too long
      */
-    void run(Runnable work, Consumer<HttpFault> refuse) {
+    void run(Runnable work, Consumer<Refusal> refuse) {
         Runnable inPlace = () -> {
             try {
                 work.run();
@@ -70,13 +78,13 @@ final class RequestLimit {
      * @param granted called when it is taken, in this or another thread
      * @param refuse called instead if too many requests wait, or this one has waited for too long
      */
-    void acquire(long amount, Runnable granted, Consumer<HttpFault> refuse) {
+    public void acquire(long amount, Runnable granted, Consumer<Refusal> refuse) {
         boolean isFree;
         synchronized (this) {
             isFree = waiting.isEmpty() && amount <= free;
             if (isFree) {
                 free -= amount;
-            } else if (waiting.size() < WAITING_MAX) {
+            } else if (waiting.size() < waitingMax) {
                 Runnable expire = () -> expire(granted, refuse);
                 Scheduler.Task expiry =
                         server.get().getScheduler().schedule(expire, waitMillisMax, TimeUnit.MILLISECONDS);
@@ -92,7 +100,7 @@ final class RequestLimit {
     }
 
     /** Gives an amount to the requests that have waited for longest. */
-    void release(long amount) {
+    public void release(long amount) {
         List<Runnable> granted = new ArrayList<>();
         synchronized (this) {
             free += amount;
@@ -112,7 +120,7 @@ final class RequestLimit {
         granted.forEach(next -> server.get().getThreadPool().execute(next));
     }
 
-    private void expire(Runnable granted, Consumer<HttpFault> refuse) {
+    private void expire(Runnable granted, Consumer<Refusal> refuse) {
         boolean isWaiting;
         synchronized (this) {
             isWaiting = waiting.remove(granted) != null;
@@ -124,7 +132,7 @@ final class RequestLimit {
         }
     }
 
-    private static HttpFault tooBusy() {
-        return new HttpFault(503, FaultKind.TRY_AGAIN, "the server is too busy, or its store too slow; try again");
+    private static Refusal tooBusy() {
+        return new Refusal(Reason.BUSY, "the server is too busy, or its store too slow; try again");
     }
 }

@@ -3,6 +3,10 @@ package io.revtree.server;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.ScheduledPruning;
+import io.revtree.server.grpc.GrpcHandler;
+import io.revtree.server.transport.Limits;
+import io.revtree.server.watch.Watches;
+import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import java.io.IOException;
@@ -21,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
@@ -434,15 +439,22 @@ public final class RevtreeServer implements AutoCloseable {
 
             Sessions sessions = new Sessions();
             logins.add(0, sessions);
-            ServedTree tree = new ServedTree(root, isStrict);
-            WatchResource watches = new WatchResource(tree);
-            MemoryBudget budget = new MemoryBudget(heapBytes, memoryWaitMillis, () -> jetty);
-            StoreResource storeResource = new StoreResource(store, budget);
+            Logins callers = new Logins(logins);
             SiteGuard site = new SiteGuard(Set.copyOf(hosts), Set.copyOf(origins));
-            BodyLimit limit = new BodyLimit(bodyBytesMax, bodyBytesPerSecond);
-            HttpApi api = new HttpApi(tree, site, sessions, logins, limit, budget, watches, storeResource, metrics);
-            jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, api)));
-            jetty.setErrorHandler(api::refused);
+            MemoryBudget budget = new MemoryBudget(heapBytes, memoryWaitMillis, () -> jetty);
+            Limits limits = new Limits(jetty, budget, new BodyLimit(bodyBytesMax, bodyBytesPerSecond));
+            RootService service = new RootService(root, isStrict);
+            Readiness readiness = new Readiness(service);
+            Watches watches = new Watches();
+            StoreResource storeResource = new StoreResource(store, budget);
+            LoginResource login = new LoginResource(sessions);
+            Routes routes = new Routes(login, new WatchResource(service, watches), storeResource, metrics);
+            HttpResponses responses = new HttpResponses(site, limits, service);
+            HttpApi api = new HttpApi(site, callers, limits, service::as, routes, login, readiness, responses);
+            GrpcHandler grpc = new GrpcHandler(jetty, site, callers, limits, service::as, watches, readiness::isReady);
+            Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
+            jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, protocols)));
+            jetty.setErrorHandler(responses::sendError);
             try {
                 jetty.start();
             } catch (IOException e) {
@@ -452,10 +464,11 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalStateException("the server did not start: " + e.getMessage(), e);
             }
             watches.start(connector.getScheduler(), beatMillis);
+            grpc.startHealthWatches(beatMillis);
             if (metrics != null) {
                 metrics.countWatches(watches::count);
             }
-            List<AutoCloseable> toClose = new ArrayList<>(List.of(watches, storeResource));
+            List<AutoCloseable> toClose = new ArrayList<>(List.of(watches, grpc::endHealthWatches, storeResource));
             if (retention != null) {
                 toClose.add(pruning(retention));
             }

@@ -10,7 +10,7 @@ public enum Role {
     ADMIN;
 
     /** Returns whether this role may do what another one may. */
-    boolean includes(Role other) {
+    public boolean includes(Role other) {
         return compareTo(other) >= 0;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The facts about a schema that the estimates of memory need. Immutable. */
-final class SchemaTypes {
+public final class SchemaTypes {
 
     /** Types in whose JSON even a number can be a message. */
     private static final Set<String> FREE_FORMS = Set.of(
@@ -25,7 +25,7 @@ final class SchemaTypes {
     private final Set<String> freeFormFields = new HashSet<>();
     private final boolean hasFreeFormRoot;
 
-    SchemaTypes(Schema schema) {
+    public SchemaTypes(Schema schema) {
         hasFreeFormRoot = FREE_FORMS.contains(schema.root().getFullName());
         add(schema.root().getFile());
         schema.anyTypes().values().forEach(type -> add(type.getFile()));
@@ -68,7 +68,7 @@ final class SchemaTypes {
 
     /** Returns the type that an Any of a full name holds; null if there is none. */
     @Nullable
-    Descriptor named(String fullName) {
+    public Descriptor named(String fullName) {
         return types.get(fullName);
     }
 

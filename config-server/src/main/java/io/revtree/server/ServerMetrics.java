@@ -3,11 +3,10 @@ package io.revtree.server;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.server.grpc.GrpcOutcome;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
 
 /**
  * Metrics of a server: it measures the requests, and answers {@code GET /metrics} with everything in a registry, in the
@@ -46,27 +45,25 @@ public final class ServerMetrics {
                 .register(registry);
     }
 
-    /**
-     * Records a request.
-     *
-     * @param nanos how long it took; for a watch, until it was open
-     */
-    void answered(Request request, Response response, Routes routes, long nanos) {
-        String path = String.valueOf(request.getHttpURI().getPath());
+    /** Records a request that has ended. */
+    void answered(String method, String route, int status, long nanos) {
         Timer.builder("revtree.server.requests")
                 .description("Time that requests took")
-                .tag("method", METHODS.contains(request.getMethod()) ? request.getMethod() : Routes.OTHER)
-                .tag("route", route(request, path, routes))
-                .tag("status", String.valueOf(response.getStatus()))
+                .tag("method", METHODS.contains(method) ? method : Routes.OTHER)
+                .tag("route", route)
+                .tag("status", String.valueOf(status))
                 .register(registry)
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private static String route(Request request, String path, Routes routes) {
-        if (GrpcReply.isFor(request)) {
-            return "grpc";
-        }
-        return PageResource.has(path) ? "page" : routes.of(path);
+    /** Records a gRPC call that has ended. As a request, it has the status 200 however it has ended. */
+    void called(GrpcOutcome outcome, long nanos) {
+        Timer.builder("revtree.server.grpc.calls")
+                .description("Time that gRPC calls took")
+                .tag("method", outcome.method())
+                .tag("status", outcome.status())
+                .register(registry)
+                .record(nanos, TimeUnit.NANOSECONDS);
     }
 
     Reply reply(Call call) {

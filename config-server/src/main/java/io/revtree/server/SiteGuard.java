@@ -1,6 +1,7 @@
 package io.revtree.server;
 
-import io.revtree.FaultKind;
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,31 +16,29 @@ import org.jspecify.annotations.Nullable;
  * @param hosts further names of this server; addresses and {@code localhost} need not be named
  * @param origins further origins whose pages may call the server, such as {@code https://console.example}
  */
-record SiteGuard(Set<String> hosts, Set<String> origins) {
+public record SiteGuard(Set<String> hosts, Set<String> origins) {
 
     private static final Pattern ADDRESS = Pattern.compile("localhost|[0-9.]+|\\[[0-9a-f:.]+]");
 
     /**
      * Checks the headers of a request.
      *
-     * @throws HttpFault if the request may come from another site
+     * @throws Refusal if the request may come from another site
      */
-    void check(Request request) {
+    public void check(Request request) {
         String authority = Request.getServerName(request);
         String host = authority == null ? "" : authority.toLowerCase(Locale.ROOT);
         if (!ADDRESS.matcher(host).matches()
                 && !ADDRESS.matcher("[" + host + "]").matches()
                 && !hosts.contains(host)) {
-            throw new HttpFault(
-                    403,
-                    FaultKind.REFUSED,
+            throw new Refusal(
+                    Reason.FORBIDDEN,
                     "this server is not known as " + host + "; start it with --host " + host + " if it is");
         }
         String origin = request.getHeaders().get("Origin");
         if (origin != null && !isOwn(origin, request) && !origins.contains(origin)) {
-            throw new HttpFault(
-                    403,
-                    FaultKind.REFUSED,
+            throw new Refusal(
+                    Reason.FORBIDDEN,
                     "pages of " + origin + " may not call this server; start it with --origin " + origin
                             + " if they may");
         }

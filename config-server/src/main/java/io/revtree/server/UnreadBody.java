@@ -12,7 +12,7 @@ import org.eclipse.jetty.util.Callback;
  * Rest of the body of a refused request, which is discarded after the refusal was sent. Jetty would otherwise reset the
  * stream or the connection, and a client that is still sending then reports that instead of the refusal.
  */
-final class UnreadBody implements Runnable {
+public final class UnreadBody implements Runnable {
 
     private static final int BODIES_MAX = 1_000;
     private static final int CHUNKS_BEFORE_REFUSAL_MAX = 16;
@@ -28,12 +28,12 @@ final class UnreadBody implements Runnable {
     }
 
     /** Returns the permits of one server, since clients without a login can keep such requests open. */
-    static Semaphore permits() {
+    public static Semaphore permits() {
         return new Semaphore(BODIES_MAX);
     }
 
     /** Returns a callback for the response that completes the request only when its body has ended. */
-    static Callback discardBefore(Callback completion, Request request, Semaphore permits) {
+    public static Callback discardBefore(Callback completion, Request request, Semaphore permits) {
         if (request.getHeaders().contains("Expect")) { // the client sends nothing
             return completion;
         }

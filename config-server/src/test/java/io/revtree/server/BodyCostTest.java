@@ -11,6 +11,7 @@ import io.revtree.examples.access.Action;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Flow;
 import io.revtree.examples.access.Network;
+import io.revtree.server.grpc.MessageCost;
 import io.revtree.v1.TreeProtos.Edit;
 import java.io.IOException;
 import java.io.InputStream;

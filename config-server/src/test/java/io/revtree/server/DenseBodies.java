@@ -30,6 +30,8 @@ import java.util.stream.IntStream;
 /** Requests to the example network that need as much memory as they can for their size. */
 final class DenseBodies {
 
+    private static final String GRPC_COMMIT = "/revtree.v1.Tree/Commit";
+
     private static final String DEVICE = "/devices/olt-01";
     private static final String ADAPTER = "/adapters/a";
 
@@ -43,7 +45,7 @@ final class DenseBodies {
     record Shape(String name, String method, String path, String type, IntFunction<byte[]> body) {
 
         boolean isGrpc() {
-            return path.equals(GrpcApi.COMMIT);
+            return path.equals(GRPC_COMMIT);
         }
 
         @Override
@@ -211,7 +213,7 @@ final class DenseBodies {
         return new Shape(
                 "gRPC: " + name,
                 "POST",
-                GrpcApi.COMMIT,
+                GRPC_COMMIT,
                 "application/grpc",
                 n -> request.apply(n).build().toByteArray());
     }

@@ -1,16 +1,21 @@
 package io.revtree.server;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
+import io.grpc.ClientStreamTracer;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
@@ -19,14 +24,37 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A client of the gRPC services of a server. */
 final class GrpcClient implements AutoCloseable {
 
     private static final String TREE = "revtree.v1.Tree/";
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
+
+    static final int ATTEMPTS_MAX = 3;
+
+    /** Retries of Get. Other methods have no policy, so that a test sees their first answer. */
+    private static final Map<String, ?> SERVICE_CONFIG = Map.of(
+            "methodConfig",
+            List.of(Map.of(
+                    "name", List.of(Map.of("service", "revtree.v1.Tree", "method", "Get")),
+                    "retryPolicy",
+                            Map.of(
+                                    "maxAttempts",
+                                    (double) ATTEMPTS_MAX,
+                                    "initialBackoff",
+                                    "0.001s",
+                                    "maxBackoff",
+                                    "0.001s",
+                                    "backoffMultiplier",
+                                    1.0,
+                                    "retryableStatusCodes",
+                                    List.of("UNAVAILABLE", "UNAUTHENTICATED", "NOT_FOUND")))));
 
     private final ManagedChannel channel;
     private final CallOptions options;
@@ -45,6 +73,7 @@ final class GrpcClient implements AutoCloseable {
     static GrpcClient of(URI server, ChannelCredentials credentials) {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(server.getHost(), server.getPort(), credentials)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .defaultServiceConfig(SERVICE_CONFIG)
                 .build();
         return new GrpcClient(channel, CallOptions.DEFAULT, new Metadata());
     }
@@ -75,6 +104,22 @@ final class GrpcClient implements AutoCloseable {
                 request);
     }
 
+    /** Calls a method of the tree that fails, and returns how often the channel has sent the request. */
+    int attempts(String method, Message request) {
+        AtomicInteger attempts = new AtomicInteger();
+        CallOptions counting = options.withStreamTracerFactory(new ClientStreamTracer.Factory() {
+            @Override
+            public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata sent) {
+                attempts.addAndGet(info.isTransparentRetry() ? 0 : 1);
+                return new ClientStreamTracer() {};
+            }
+        });
+        assertThatThrownBy(() ->
+                        new GrpcClient(channel, counting, headers).call(method, request, Empty.getDefaultInstance()))
+                .isInstanceOf(StatusRuntimeException.class);
+        return attempts.get();
+    }
+
     /** Calls a method of the tree with an encoded message, and ignores the answer. */
     void callWithBytes(String method, byte[] request) {
         MethodDescriptor.Marshaller<InputStream> raw = new MethodDescriptor.Marshaller<>() {
@@ -98,9 +143,13 @@ final class GrpcClient implements AutoCloseable {
 
     /** Calls a method of the tree that answers with several messages. */
     <R extends Message> Iterator<R> stream(String method, Message request, R response) {
+        return streamService(TREE + method, request, response);
+    }
+
+    <R extends Message> Iterator<R> streamService(String method, Message request, R response) {
         return ClientCalls.blockingServerStreamingCall(
                 channel(),
-                method(TREE + method, MethodType.SERVER_STREAMING, request, response),
+                method(method, MethodType.SERVER_STREAMING, request, response),
                 options.withDeadlineAfter(1, TimeUnit.MINUTES),
                 request);
     }

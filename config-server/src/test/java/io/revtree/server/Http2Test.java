@@ -33,9 +33,9 @@ class Http2Test {
     private static final Path FILES = Path.of("src/test/resources/io/revtree/server/tls");
     private static final byte[] CANCEL = RawHttp2.number(8);
     private static final byte[] GET =
-            GrpcCall.frame(GetRequest.newBuilder().setPath("/devices/olt-01").build());
+            RawHttp2.framed(GetRequest.newBuilder().setPath("/devices/olt-01").build());
     private static final byte[] WATCH =
-            GrpcCall.frame(WatchRequest.newBuilder().setPattern("/devices/*").build());
+            RawHttp2.framed(WatchRequest.newBuilder().setPattern("/devices/*").build());
 
     private static ServedNetwork serve(boolean hasTls) {
         return new ServedNetwork(builder -> hasTls

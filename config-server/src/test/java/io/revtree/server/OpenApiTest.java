@@ -169,12 +169,13 @@ class OpenApiTest {
 
     @Test
     void everyRouteIsDescribedAndNoOther() {
-        ServedTree tree = new ServedTree(network.root, false);
         Set<String> routes = Stream.concat(
                         Routes.OPEN.stream(),
                         new Routes(
                                         new LoginResource(new Sessions()),
-                                        new WatchResource(tree),
+                                        new WatchResource(
+                                                new io.revtree.service.root.RootService(network.root, false),
+                                                new io.revtree.server.watch.Watches()),
                                         new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
                                         metrics)
                                 .all().stream().map(Route::path))

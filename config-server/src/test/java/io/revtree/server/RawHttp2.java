@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import com.google.protobuf.Message;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -48,6 +49,15 @@ final class RawHttp2 implements AutoCloseable {
 
     static byte[] number(int value) {
         return ByteBuffer.allocate(4).putInt(value).array();
+    }
+
+    /** Returns a message with the prefix of gRPC. */
+    static byte[] framed(Message message) {
+        return ByteBuffer.allocate(5 + message.getSerializedSize())
+                .put((byte) 0)
+                .putInt(message.getSerializedSize())
+                .put(message.toByteArray())
+                .array();
     }
 
     /** Sends frames that are all alike, at once. */

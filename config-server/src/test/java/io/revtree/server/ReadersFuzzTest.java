@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.Schema;
 import io.revtree.server.DenseBodies.Shape;
+import io.revtree.server.grpc.MessageCost;
 import io.revtree.store.KvStore;
 import io.revtree.v1.TreeProtos;
 import java.io.ByteArrayOutputStream;
@@ -192,14 +193,14 @@ class ReadersFuzzTest {
             byte[] message = random.nextBoolean() ? message(method) : mutated(message(method));
             boolean isCompressed = random.nextInt(4) == 0;
             byte[] content = isCompressed ? gzipped(message) : message;
-            byte[] frame = ByteBuffer.allocate(GrpcFrame.HEADER_BYTES + content.length)
+            byte[] frame = ByteBuffer.allocate(5 + content.length)
                     .put((byte) (isCompressed ? 1 : 0))
                     .putInt(content.length)
                     .put(content)
                     .array();
             byte[] body = random.nextInt(3) == 0 ? mutated(frame) : frame;
             String path = random.nextInt(8) > 0
-                    ? GrpcApi.TREE + method.getName()
+                    ? "/revtree.v1.Tree/" + method.getName()
                     : any(List.of(
                             "/grpc.health.v1.Health/Check",
                             "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo"));
@@ -214,9 +215,12 @@ class ReadersFuzzTest {
                         .send(body)
                         .readTo("grpc-status: ");
 
+                // Only the library sees the frames of reflection, and the protocol's status for a broken one is
+                // INTERNAL.
+                boolean mayBeInternal = path.contains("Reflection") && !Arrays.equals(body, frame);
                 assertThat(client.readTo("\r\n").strip())
                         .as(described(path, body))
-                        .isNotIn("2", "13", "14", "15");
+                        .isNotIn(mayBeInternal ? List.of("2", "14", "15") : List.of("2", "13", "14", "15"));
             }
         }
     }

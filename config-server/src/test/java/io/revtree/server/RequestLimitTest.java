@@ -2,6 +2,7 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.server.transport.Refusal;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterEach;
@@ -42,13 +43,13 @@ class RequestLimitTest {
     @Test
     void aRequestIsRefusedInTimeAlsoIfNoneBeforeItEnds() {
         RequestLimit limit = ofOne(1);
-        CompletableFuture<HttpFault> second = new CompletableFuture<>();
+        CompletableFuture<Refusal> second = new CompletableFuture<>();
 
         limit.run(
                 () -> {
                     limit.run(
                             () -> second.completeExceptionally(new AssertionError("it had to wait")), second::complete);
-                    assertThat(second.join().status()).isEqualTo(503);
+                    assertThat(second.join().reason()).isEqualTo(Refusal.Reason.BUSY);
                 },
                 second::complete);
 

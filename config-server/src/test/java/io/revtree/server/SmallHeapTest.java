@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.revtree.Schema;
 import io.revtree.server.DenseBodies.Shape;
+import io.revtree.server.grpc.MessageCost;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;

@@ -1,0 +1,49 @@
+package io.revtree.server;
+
+import io.revtree.server.grpc.GrpcHandler;
+import io.revtree.server.grpc.GrpcOutcome;
+import java.util.function.UnaryOperator;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handler that records each request when it has ended: as a line in the log, and in the metrics. Thread-safe. */
+final class RequestLog extends Handler.Wrapper {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.requests");
+
+    private final UnaryOperator<String> routes;
+    private final @Nullable ServerMetrics metrics;
+
+    /** @param routes returns the route of a path of HTTP */
+    RequestLog(UnaryOperator<String> routes, @Nullable ServerMetrics metrics, Handler next) {
+        super(next);
+        this.routes = routes;
+        this.metrics = metrics;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        long began = System.nanoTime();
+        Request.addCompletionListener(request, fault -> record(request, response, System.nanoTime() - began));
+        return super.handle(request, response, callback);
+    }
+
+    private void record(Request request, Response response, long nanos) {
+        String path = String.valueOf(request.getHttpURI().getPath());
+        GrpcOutcome grpc = GrpcHandler.isGrpc(request) ? GrpcOutcome.of(request) : null;
+        Object status = grpc == null || grpc.isOk() ? response.getStatus() : grpc.status();
+        LOG.info("{} {} {} {} {} ms", request.getMethod(), path, status, Logins.name(request), nanos / 1_000_000);
+        if (metrics == null) {
+            return;
+        }
+        metrics.answered(request.getMethod(), grpc == null ? routes.apply(path) : "grpc", response.getStatus(), nanos);
+        if (grpc != null) {
+            metrics.called(grpc, nanos);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.revtree.server.grpc;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.WireFormat;
+import io.revtree.server.EditedNodes;
+import io.revtree.server.SchemaTypes;
+import io.revtree.service.TreeState;
+import io.revtree.v1.TreeProtos.CommitRequest;
+import io.revtree.v1.TreeProtos.Edit;
+import java.io.IOException;
+
+/**
+ * Estimate of the heap that a call needs for its message, and for the nodes that it edits.
+ *
+ * @param workBytesMax the memory that all requests have together
+ */
+record CallCost(Exchange exchange, long workBytesMax) {
+
+    private static final int BRANCH_TAG = lengthDelimited(CommitRequest.BRANCH_FIELD_NUMBER);
+    private static final int EDIT_TAG = lengthDelimited(CommitRequest.EDITS_FIELD_NUMBER);
+    private static final int PATH_TAG = lengthDelimited(Edit.PATH_FIELD_NUMBER);
+
+    private static int lengthDelimited(int field) {
+        return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    }
+
+    /** Returns the estimate for the message that stands in the bytes from an offset on. */
+    long of(byte[] bytes, int offset) throws IOException {
+        if (exchange.method().equals(TreeMethods.COMMIT)) {
+            return ofCommit(bytes, offset);
+        }
+        MethodDescriptor method = TreeMethods.declared(exchange.method());
+        return method == null // the messages of health are short, and those of unknown methods are not parsed
+                ? bytes.length
+                : MessageCost.of(bytes, offset, method.getInputType(), name -> null);
+    }
+
+    private long ofCommit(byte[] bytes, int offset) throws IOException {
+        String branch = "";
+        CodedInputStream in = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
+        while (skipTo(BRANCH_TAG, in)) {
+            branch = in.readString();
+        }
+        TreeState head = exchange.head(branch);
+        long cost = MessageCost.atMost(bytes.length - offset);
+        if (cost > EditedNodes.ROUGH_BYTES_MAX) {
+            cost = MessageCost.of(bytes, offset, CommitRequest.getDescriptor(), new SchemaTypes(head.schema())::named);
+        }
+        if (cost > workBytesMax) {
+            return cost;
+        }
+        EditedNodes nodes = new EditedNodes(head);
+        CodedInputStream edits = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
+        while (skipTo(EDIT_TAG, edits)) {
+            int outer = edits.pushLimit(edits.readRawVarint32());
+            while (skipTo(PATH_TAG, edits)) {
+                nodes.accept(edits.readString());
+            }
+            edits.popLimit(outer);
+        }
+        return nodes.addedTo(cost, EditedNodes.PER_EDITED_BYTE, workBytesMax);
+    }
+
+    /** Reads up to the next value with a tag; returns false if the message ends before. */
+    private static boolean skipTo(int wanted, CodedInputStream in) throws IOException {
+        int tag = in.readTag();
+        while (tag != 0 && tag != wanted) {
+            in.skipField(tag);
+            tag = in.readTag();
+        }
+        return tag != 0;
+    }
+}

@@ -1,0 +1,68 @@
+package io.revtree.server.grpc;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A response that knows how many bytes of its messages still wait in memory. The servlet of grpc-java reports a call as
+ * ready while it holds a megabyte for a client that does not read. Thread-safe, for one waiter at a time.
+ */
+final class CountedResponse extends Response.Wrapper {
+
+    // Guarded by this.
+    private long unwritten;
+    private boolean isEnded;
+    private @Nullable CompletableFuture<Void> waiter;
+
+    CountedResponse(Request request, Response response) {
+        super(request, response);
+    }
+
+    /** Counts a message that is handed to grpc-java. */
+    synchronized void queue(int messageBytes) {
+        unwritten += ReceivedMessage.PREFIX_BYTES + messageBytes;
+    }
+
+    synchronized long unwritten() {
+        return unwritten;
+    }
+
+    /** Returns a future that is complete when all messages have been written, or the response has ended. */
+    synchronized CompletableFuture<Void> written() {
+        if (unwritten <= 0 || isEnded) {
+            return CompletableFuture.completedFuture(null);
+        }
+        waiter = new CompletableFuture<>();
+        return waiter;
+    }
+
+    @Override
+    public void write(boolean isLast, @Nullable ByteBuffer content, Callback callback) {
+        int bytes = content == null ? 0 : content.remaining();
+        super.write(isLast, content, Callback.from(callback, () -> count(bytes, false)));
+    }
+
+    /** Notes that nothing more will be written. */
+    void end() {
+        count(0, true);
+    }
+
+    private void count(int bytes, boolean isEnd) {
+        CompletableFuture<Void> done = null;
+        synchronized (this) {
+            unwritten -= bytes;
+            isEnded |= isEnd;
+            if (unwritten <= 0 || isEnded) {
+                done = waiter;
+                waiter = null;
+            }
+        }
+        if (done != null) {
+            done.complete(null);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.revtree.server.grpc;
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.revtree.server.Caller;
+import io.revtree.server.MemoryBudget;
+import io.revtree.server.RequestLimit;
+import io.revtree.server.transport.Limits;
+import io.revtree.server.transport.ReplyRoom;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TreeService;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server's side of one gRPC call, which grpc-java does not know: its caller, and its share of the limits. A call
+ * holds its place and its memory until its work is done, even if the client cancels it before. Thread-safe.
+ */
+final class Exchange {
+
+    static final Context.Key<Exchange> KEY = Context.key(Exchange.class.getName());
+
+    /** Bytes of a long response that wait in memory before its thread waits too. */
+    private static final int UNWRITTEN_BYTES_MAX = 32 << 10;
+
+    private final String method;
+    private final Request request;
+    private final CountedResponse response;
+    private final MemoryBudget.Share memory;
+    private final ReplyRoom room;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile @Nullable Caller caller;
+    private volatile @Nullable TreeService tree;
+    private volatile @Nullable TreeHead head;
+    private volatile @Nullable Throwable refusal;
+
+    // Guarded by this.
+    private @Nullable RequestLimit place;
+    private boolean isWorking;
+
+    Exchange(
+            String method,
+            Request request,
+            Response response,
+            Callback callback,
+            MemoryBudget.Share memory,
+            Limits limits) {
+        this.method = method;
+        this.request = request;
+        this.response = new CountedResponse(request, response);
+        this.memory = memory;
+        this.room = limits.replyRoom(request);
+        var unused = ended.whenComplete((nothing, fault) -> {
+            this.response.end();
+            releaseUnlessWorking();
+            if (fault != null) {
+                callback.failed(fault);
+            } else {
+                (refusal == null ? callback : limits.afterRefusal(request, callback)).succeeded();
+            }
+        });
+    }
+
+    /** Returns the exchange of the call that this thread works for. */
+    static Exchange current() {
+        return Objects.requireNonNull(KEY.get());
+    }
+
+    /** Returns the full name of the method, as the client has sent it. */
+    String method() {
+        return method;
+    }
+
+    Request request() {
+        return request;
+    }
+
+    CountedResponse response() {
+        return response;
+    }
+
+    MemoryBudget.Share memory() {
+        return memory;
+    }
+
+    /** Returns the end of the response. A failure of it resets the stream. */
+    CompletableFuture<Void> ended() {
+        return ended;
+    }
+
+    // Admission
+
+    void logIn(Caller known, TreeService ofCaller) {
+        caller = known;
+        tree = ofCaller;
+    }
+
+    /** Returns the caller, whom all calls but those of the health service have. */
+    Caller caller() {
+        return Objects.requireNonNull(caller);
+    }
+
+    /** Returns the tree as the caller sees it. */
+    TreeService tree() {
+        return Objects.requireNonNull(tree);
+    }
+
+    /**
+     * Returns the state that the call edits. The store is asked once, for the estimate of memory and for the commit.
+     *
+     * @param branch the one branch that the call names; empty for that of the service
+     */
+    TreeHead head(String branch) {
+        TreeHead known = head;
+        if (known == null) {
+            known = tree().head(Fields.optional(branch));
+            head = known;
+        }
+        return known;
+    }
+
+    /** Takes over a place, to give it back with the memory. */
+    synchronized void holdPlace(RequestLimit places) {
+        place = places;
+    }
+
+    void refuse(Throwable fault) {
+        refusal = fault;
+        releaseUnlessWorking();
+    }
+
+    /** Returns why the call was not admitted; null if it was. */
+    @Nullable
+    Throwable refusal() {
+        return refusal;
+    }
+
+    // Work
+
+    /** Runs a step of the method, unless the call has ended. */
+    void work(Runnable step) {
+        synchronized (this) {
+            if (ended.isDone()) {
+                return;
+            }
+            isWorking = true;
+        }
+        try {
+            step.run();
+        } finally {
+            synchronized (this) {
+                isWorking = false;
+            }
+            if (ended.isDone()) {
+                releaseUnlessWorking();
+            }
+        }
+    }
+
+    /**
+     * Makes room for a message of the response, and waits for the client if the response is long.
+     *
+     * @throws io.revtree.server.transport.Refusal if there are too many long responses
+     */
+    void makeRoom(int messageBytes) {
+        room.add(ReceivedMessage.PREFIX_BYTES + messageBytes);
+        if (room.isLong() && response.unwritten() > UNWRITTEN_BYTES_MAX) {
+            response.written().join();
+        }
+        if (ended.isDone()) {
+            throw Status.CANCELLED.asRuntimeException();
+        }
+    }
+
+    /** Gives the place and the memory back, once the client has read a long response. A watch stays open. */
+    void endWork() {
+        if (room.isLong()) {
+            response.written().join();
+        }
+        releaseUnlessWorking();
+    }
+
+    private synchronized void releaseUnlessWorking() {
+        if (isWorking) {
+            return;
+        }
+        room.close();
+        memory.endWork();
+        if (place != null) {
+            place.release(1);
+            place = null;
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.revtree.server.grpc;
+
+import io.grpc.ServerServiceDefinition;
+import io.revtree.server.BodyLimit;
+import io.revtree.server.Caller;
+import io.revtree.server.Logins;
+import io.revtree.server.MemoryBudget;
+import io.revtree.server.RequestBody;
+import io.revtree.server.RequestLimit;
+import io.revtree.server.Role;
+import io.revtree.server.SiteGuard;
+import io.revtree.server.transport.Limits;
+import io.revtree.server.watch.Watches;
+import io.revtree.service.TreeService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Entry of all gRPC calls. The servlet of grpc-java reads whatever a client sends, so a call reaches it only when its
+ * caller is known, its message has arrived, and it has a place and memory. A refused call reaches it without a message,
+ * and gets its status there. Thread-safe.
+ */
+public final class GrpcHandler extends Handler.Wrapper {
+
+    private static final int PROBE_BYTES_MAX = 1 << 10;
+
+    /** Room for the longest paths and commit message. */
+    private static final int PARAMETER_BYTES_MAX = 256 << 10;
+
+    /** Room for the choices of a merge with many conflicts. */
+    private static final int MERGE_BYTES_MAX = 1 << 20;
+
+    private static final Set<String> MERGES =
+            Set.of(TreeMethods.fullName("Merge"), TreeMethods.fullName("Revert"), TreeMethods.fullName("CherryPick"));
+
+    /** Health checks need no login, so they have budgets of their own, and their watches cannot crowd out the probes. */
+    private static final long HEALTH_HEAP_BYTES = 16 << 20;
+
+    private final MemoryBudget probes = new MemoryBudget(HEALTH_HEAP_BYTES, 10_000, this::getServer);
+    private final MemoryBudget healthWatches = new MemoryBudget(HEALTH_HEAP_BYTES, 10_000, this::getServer);
+    private final SiteGuard site;
+    private final Logins logins;
+    private final Limits limits;
+    private final Function<String, TreeService> trees;
+    private final Health health;
+    private final GrpcServlet servlet;
+
+    /**
+     * Creates the entry.
+     *
+     * @param trees returns the tree as the caller of a name sees it
+     * @param isReady returns whether the store can be read
+     */
+    public GrpcHandler(
+            Server server,
+            SiteGuard site,
+            Logins logins,
+            Limits limits,
+            Function<String, TreeService> trees,
+            Watches watches,
+            BooleanSupplier isReady) {
+        this.site = site;
+        this.logins = logins;
+        this.limits = limits;
+        this.trees = trees;
+        this.health = new Health(isReady);
+        List<ServerServiceDefinition> services = new ArrayList<>(new Reflection().services());
+        services.add(health.service());
+        services.add(
+                TreeMethods.service(new GrpcWatches(watches, limits.memory().bodyBytesMax(), server)));
+        this.servlet = new GrpcServlet(services, server.getThreadPool());
+        setHandler(servlet.handler());
+    }
+
+    /** Lets the watches of the health service follow the readiness from now on, with this time between heart-beats. */
+    public void startHealthWatches(long beatMillis) {
+        health.start(beatMillis);
+    }
+
+    /** Ends the watches of the health service, for which a stopping server would wait. */
+    public void endHealthWatches() {
+        health.close();
+    }
+
+    /** Returns whether a request is a gRPC call with protobuf messages. */
+    public static boolean isGrpc(Request request) {
+        String type = request.getHeaders().get("Content-Type");
+        String bare = type == null ? "" : type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        return request.getMethod().equals("POST")
+                && (bare.equals("application/grpc") || bare.equals("application/grpc+proto"));
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        if (!isGrpc(request)) {
+            return false;
+        }
+        String method = String.valueOf(request.getHttpURI().getPath()).replaceFirst("^/", "");
+        MemoryBudget.Share memory = budget(method).open(request, callback);
+        if (memory == null) {
+            return true;
+        }
+        Exchange exchange = new Exchange(method, request, response, callback, memory, limits);
+        orRefuse(exchange, () -> admit(exchange));
+        return true;
+    }
+
+    private MemoryBudget budget(String method) {
+        if (!Health.has(method)) {
+            return limits.memory();
+        }
+        return Health.isWatch(method) ? healthWatches : probes;
+    }
+
+    private void admit(Exchange exchange) {
+        Request request = exchange.request();
+        exchange.memory().holdHead(request);
+        site.check(request);
+        if (Health.has(exchange.method())) {
+            receive(exchange, PROBE_BYTES_MAX, message -> pass(exchange, message));
+            return;
+        }
+        Caller caller = logins.caller(request);
+        exchange.logIn(caller, trees.apply(caller.name()));
+        if (Reflection.has(exchange.method())) {
+            inPlace(limits.reads(), exchange, () -> servlet.pass(exchange, AdmittedRequest.streaming(request)));
+        } else {
+            receive(
+                    exchange,
+                    bytesMax(exchange.method(), caller),
+                    message -> inPlace(limits.writes(), exchange, () -> pass(exchange, message)));
+        }
+    }
+
+    /** Returns the greatest size of a message. Only callers who may write get room for large ones. */
+    private int bytesMax(String method, Caller caller) {
+        boolean mayWrite = caller.role().includes(Role.WRITE);
+        if (mayWrite && method.equals(TreeMethods.COMMIT)) {
+            return limits.body().bytesMax();
+        }
+        return mayWrite && MERGES.contains(method) ? MERGE_BYTES_MAX : PARAMETER_BYTES_MAX;
+    }
+
+    private void receive(Exchange exchange, int bytesMax, Consumer<ReceivedMessage> next) {
+        BodyLimit limit = limits.body().atMost(bytesMax).of(ReceivedMessage.form(exchange.method()));
+        RequestBody.receive(
+                exchange.request(),
+                limit,
+                exchange.memory(),
+                body -> orRefuse(
+                        exchange, () -> next.accept(new ReceivedMessage(exchange.request(), body.bytes(), limit))));
+    }
+
+    private void inPlace(RequestLimit places, Exchange exchange, Runnable next) {
+        Runnable granted = () -> {
+            exchange.holdPlace(places);
+            orRefuse(exchange, next);
+        };
+        places.acquire(1, granted, refusal -> refuse(exchange, refusal));
+    }
+
+    private void pass(Exchange exchange, ReceivedMessage message) {
+        message.reserve(
+                exchange.memory(), new CallCost(exchange, limits.memory().workBytesMax()));
+        servlet.pass(exchange, AdmittedRequest.received(exchange.request(), message.body()));
+    }
+
+    private void orRefuse(Exchange exchange, Runnable step) {
+        try {
+            step.run();
+        } catch (Throwable e) { // whatever it is, the client gets an answer, and the next call its turn
+            refuse(exchange, e);
+        }
+    }
+
+    private void refuse(Exchange exchange, Throwable fault) {
+        exchange.refuse(fault);
+        servlet.pass(exchange, AdmittedRequest.received(exchange.request(), new byte[0]));
+    }
+}

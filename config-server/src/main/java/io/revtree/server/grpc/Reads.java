@@ -1,0 +1,179 @@
+package io.revtree.server.grpc;
+
+import static io.revtree.server.grpc.Fields.optional;
+import static io.revtree.server.grpc.Fields.required;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
+import io.revtree.FoundNode;
+import io.revtree.PageRequest;
+import io.revtree.TransactionId;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Page;
+import io.revtree.service.Place;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Search;
+import io.revtree.v1.TreeProtos;
+import io.revtree.v1.TreeProtos.BlameRequest;
+import io.revtree.v1.TreeProtos.BlameResponse;
+import io.revtree.v1.TreeProtos.Change;
+import io.revtree.v1.TreeProtos.CommitResult;
+import io.revtree.v1.TreeProtos.FindRequest;
+import io.revtree.v1.TreeProtos.FindResponse;
+import io.revtree.v1.TreeProtos.GetRequest;
+import io.revtree.v1.TreeProtos.GetSchemaRequest;
+import io.revtree.v1.TreeProtos.GetSchemaResponse;
+import io.revtree.v1.TreeProtos.GetTransactionRequest;
+import io.revtree.v1.TreeProtos.GetTransactionResponse;
+import io.revtree.v1.TreeProtos.Item;
+import io.revtree.v1.TreeProtos.ListRefsRequest;
+import io.revtree.v1.TreeProtos.ListRefsResponse;
+import io.revtree.v1.TreeProtos.ListRequest;
+import io.revtree.v1.TreeProtos.ListResponse;
+import io.revtree.v1.TreeProtos.LogRequest;
+import io.revtree.v1.TreeProtos.LogResponse;
+import io.revtree.v1.TreeProtos.Node;
+import io.revtree.v1.TreeProtos.ShowRequest;
+import java.util.function.Consumer;
+
+/** Translations of the methods that read. */
+final class Reads {
+
+    private Reads() {}
+
+    static Node get(TreeService tree, GetRequest request) {
+        TreeState state = tree.at(optional(request.getAt()));
+        String path = required("path", request.getPath());
+        int depth = Fields.depth(request.getDepth());
+        return Node.newBuilder()
+                .setValue(Any.pack(state.get(path, depth)))
+                .setEtag(state.tag(path, depth).toString())
+                .setCommit(state.commit().id().toString())
+                .build();
+    }
+
+    static ListResponse list(TreeService tree, ListRequest request) {
+        TreeState state = tree.at(optional(request.getAt()));
+        ConfigPath container = state.place(required("path", request.getPath())).path();
+        int depth = Fields.depth(request.getDepth());
+        // An empty field is an unset one, so the empty key travels as the path of its child, which no key can be.
+        String emptyKey = container.with("").toString();
+        String after = request.getAfter().equals(emptyKey) ? "" : optional(request.getAfter());
+        Page<String> page = state.keys(
+                container.toString(), new PageRequest(after, Fields.limit(request.getLimit()), request.getBegins()));
+        String commit = state.commit().id().toString();
+        ListResponse.Builder response = ListResponse.newBuilder().setCommit(commit);
+        for (String key : page.items()) {
+            Message child = state.get(container.with(key).toString(), depth);
+            response.addItems(Item.newBuilder().setKey(key).setValue(Any.pack(child)));
+        }
+        if (!page.isLast()) {
+            response.setNext(
+                    request.toBuilder().setAt(commit).setAfter(page.last().isEmpty() ? emptyKey : page.last()));
+        }
+        return response.build();
+    }
+
+    static FindResponse find(TreeService tree, FindRequest request) {
+        TreeState state = tree.at(optional(request.getAt()));
+        Search search = new Search(
+                required("pattern", request.getPattern()), request.getWhereList(), optional(request.getAfter()));
+        int limit = Fields.limit(request.getLimit());
+        Page<FoundNode> page = Page.of(state.find(search), limit);
+        String commit = state.commit().id().toString();
+        FindResponse.Builder response = FindResponse.newBuilder().setCommit(commit);
+        for (FoundNode node : page.items()) {
+            response.addNodesBuilder().setPath(node.path()).setValue(Any.pack(node.message()));
+        }
+        if (!page.isLast()) {
+            response.setNext(
+                    request.toBuilder().setAt(commit).setAfter(page.last().path()));
+        }
+        return response.build();
+    }
+
+    static LogResponse log(TreeService tree, LogRequest request) {
+        int limit = Fields.limit(request.getLimit());
+        TreeState state = tree.at(optional(request.getAt()));
+        Page<Commit> page = Page.of(state.log(optional(request.getPath())), limit);
+        if (page.items().isEmpty() && !request.getPath().isEmpty()) {
+            var unused = state.place(request.getPath()); // a path that cannot be is a fault, not an empty log
+        }
+        LogResponse.Builder response = LogResponse.newBuilder();
+        page.items().forEach(commit -> response.addCommits(TreeMessages.commit(commit)));
+        Commit next = page.next();
+        if (next != null) {
+            response.setNext(request.toBuilder().setAt(next.id().toString()));
+        }
+        return response.build();
+    }
+
+    static CommitResult show(TreeService tree, ShowRequest request) {
+        Commit commit = tree.at(required("rev", request.getRev())).commit();
+        FirstChanges changes = tree.changes(commit, FirstChanges.STANDARD_MAX);
+        return TreeMessages.result(commit, changes == null ? FirstChanges.NONE : changes)
+                .build();
+    }
+
+    /** Passes on each change while it is computed, since all may not fit into memory. */
+    static void diff(TreeService tree, TreeProtos.DiffRequest request, Consumer<Change> out) {
+        DiffRequest diff = new DiffRequest(
+                required("from", request.getFrom()),
+                optional(request.getTo()),
+                optional(request.getPath()),
+                request.getMergeBase());
+        tree.diff(diff).changes().forEach(change -> out.accept(TreeMessages.change(change)));
+    }
+
+    static BlameResponse blame(TreeService tree, BlameRequest request) {
+        BlameResponse.Builder response = BlameResponse.newBuilder();
+        tree.at(optional(request.getAt()))
+                .blame(required("path", request.getPath()), request.getFirstParent(), request.getCleared())
+                .forEach((field, commit) -> response.putFields(field, TreeMessages.commit(commit)));
+        return response.build();
+    }
+
+    static GetSchemaResponse schema(TreeService tree, GetSchemaRequest request) {
+        TreeState state = tree.at(optional(request.getAt()));
+        Place place = state.place(request.getPath().isEmpty() ? "/" : request.getPath());
+        return GetSchemaResponse.newBuilder()
+                .setType(place.type().getFullName())
+                .setContainer(place.isContainer())
+                .setRoot(state.schema().root().getFullName())
+                .setFiles(state.schema().files())
+                .build();
+    }
+
+    static GetTransactionResponse transaction(TreeService tree, GetTransactionRequest request) {
+        TransactionId id = TransactionId.parse(required("id", request.getId()));
+        return GetTransactionResponse.newBuilder().setCommitted(tree.landed(id)).build();
+    }
+
+    static ListRefsResponse tags(TreeService tree, ListRefsRequest request) {
+        if (request.getDeleted()) {
+            throw RequestException.malformed("only ListBranches takes deleted; leave it unset");
+        }
+        return refs(tree, RefKind.TAG);
+    }
+
+    static ListRefsResponse branches(TreeService tree, ListRefsRequest request) {
+        if (!request.getDeleted()) {
+            return refs(tree, RefKind.BRANCH);
+        }
+        ListRefsResponse.Builder response = ListRefsResponse.newBuilder();
+        tree.deletedBranches().forEach(branch -> response.addRefs(TreeMessages.ref(branch)));
+        return response.build();
+    }
+
+    private static ListRefsResponse refs(TreeService tree, RefKind kind) {
+        ListRefsResponse.Builder response = ListRefsResponse.newBuilder();
+        tree.refs(kind).forEach((name, commit) -> response.addRefs(TreeMessages.ref(name, commit)));
+        return response.build();
+    }
+}

@@ -1,0 +1,156 @@
+package io.revtree.server.grpc;
+
+import com.google.protobuf.Descriptors;
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
+import io.grpc.protobuf.ProtoFileDescriptorSupplier;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import io.revtree.server.Role;
+import io.revtree.server.transport.ReplyRoom;
+import io.revtree.service.TreeService;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.RequestException;
+import io.revtree.v1.TreeProtos;
+import io.revtree.v1.TreeProtos.BlameRequest;
+import io.revtree.v1.TreeProtos.CommitRequest;
+import io.revtree.v1.TreeProtos.DeleteRefRequest;
+import io.revtree.v1.TreeProtos.DiffRequest;
+import io.revtree.v1.TreeProtos.FindRequest;
+import io.revtree.v1.TreeProtos.GetRequest;
+import io.revtree.v1.TreeProtos.GetSchemaRequest;
+import io.revtree.v1.TreeProtos.GetTransactionRequest;
+import io.revtree.v1.TreeProtos.ListRefsRequest;
+import io.revtree.v1.TreeProtos.ListRequest;
+import io.revtree.v1.TreeProtos.LogRequest;
+import io.revtree.v1.TreeProtos.MergeRequest;
+import io.revtree.v1.TreeProtos.RestoreRequest;
+import io.revtree.v1.TreeProtos.SetRefRequest;
+import io.revtree.v1.TreeProtos.ShowRequest;
+import io.revtree.v1.TreeProtos.UndoRequest;
+import io.revtree.v1.TreeProtos.WatchRequest;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.eclipse.jetty.http.HttpFields;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of the methods of {@code revtree.v1.Tree}. A new method is an {@code rpc} in {@code tree.proto}, a line here,
+ * and a translation in {@link Reads} or {@link Writes}.
+ */
+final class TreeMethods {
+
+    private static final Descriptors.ServiceDescriptor DECLARED =
+            TreeProtos.getDescriptor().findServiceByName("Tree");
+
+    static final String SERVICE = DECLARED.getFullName();
+    static final String COMMIT = fullName("Commit");
+
+    private TreeMethods() {}
+
+    private static List<ServerMethodDefinition<?, ?>> all(GrpcWatches watches) {
+        return List.of(
+                read("Get", GetRequest.getDefaultInstance(), Reads::get),
+                read("List", ListRequest.getDefaultInstance(), Reads::list),
+                read("Find", FindRequest.getDefaultInstance(), Reads::find),
+                read("Log", LogRequest.getDefaultInstance(), Reads::log),
+                read("Show", ShowRequest.getDefaultInstance(), Reads::show),
+                read("Blame", BlameRequest.getDefaultInstance(), Reads::blame),
+                read("GetSchema", GetSchemaRequest.getDefaultInstance(), Reads::schema),
+                read("GetTransaction", GetTransactionRequest.getDefaultInstance(), Reads::transaction),
+                read("ListTags", ListRefsRequest.getDefaultInstance(), Reads::tags),
+                read("ListBranches", ListRefsRequest.getDefaultInstance(), Reads::branches),
+                write("Commit", CommitRequest.getDefaultInstance(), Writes::commit),
+                write("Restore", RestoreRequest.getDefaultInstance(), Writes::restore),
+                write("Undo", UndoRequest.getDefaultInstance(), Writes::undo),
+                write("Merge", MergeRequest.getDefaultInstance(), Writes::merge),
+                write("Revert", MergeRequest.getDefaultInstance(), Writes::revert),
+                write("CherryPick", MergeRequest.getDefaultInstance(), Writes::cherryPick),
+                write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
+                write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
+                write("CreateBranch", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.BRANCH)),
+                write("DeleteBranch", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.BRANCH)),
+                method("Diff", DiffRequest.getDefaultInstance(), TreeMethods::diff),
+                method("Watch", WatchRequest.getDefaultInstance(), watches::open));
+    }
+
+    /** Returns the service with all methods. */
+    static ServerServiceDefinition service(GrpcWatches watches) {
+        List<ServerMethodDefinition<?, ?>> methods = all(watches);
+        ServiceDescriptor.Builder described = ServiceDescriptor.newBuilder(SERVICE)
+                .setSchemaDescriptor((ProtoFileDescriptorSupplier) TreeProtos::getDescriptor);
+        methods.forEach(method -> described.addMethod(method.getMethodDescriptor()));
+        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(described.build());
+        methods.forEach(service::addMethod);
+        return service.build();
+    }
+
+    static String fullName(String method) {
+        return MethodDescriptor.generateFullMethodName(SERVICE, method);
+    }
+
+    /** Returns the declaration of a method by its full name; null if the tree has no such method. */
+    static Descriptors.@Nullable MethodDescriptor declared(String fullName) {
+        return fullName.startsWith(SERVICE + "/")
+                ? DECLARED.findMethodByName(fullName.substring(SERVICE.length() + 1))
+                : null;
+    }
+
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> read(
+            String name, Q prototype, BiFunction<TreeService, Q, Message> translation) {
+        return method(name, prototype, (request, out) -> {
+            send(translation.apply(Exchange.current().tree(), request), out);
+            out.onCompleted();
+        });
+    }
+
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(
+            String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
+        return method(name, prototype, (request, out) -> {
+            Exchange exchange = Exchange.current();
+            exchange.caller().require(Role.WRITE);
+            ReplyRoom.neverRefuse(exchange.request());
+            refuseConditions(exchange.request().getHeaders());
+            Fields.refuseUnknown(request);
+            send(translation.apply(exchange, request), out);
+            out.onCompleted();
+        });
+    }
+
+    /** Refuses the conditions of HTTP, on which a client would rely in vain. */
+    private static void refuseConditions(HttpFields metadata) {
+        for (String header : List.of("If-Match", "If-None-Match", "If-Unmodified-Since")) {
+            if (metadata.contains(header)) {
+                throw RequestException.malformed(header + " cannot be checked here; Commit has base and require");
+            }
+        }
+    }
+
+    private static void diff(DiffRequest request, StreamObserver<byte[]> out) {
+        Reads.diff(Exchange.current().tree(), request, change -> send(change, out));
+        out.onCompleted();
+    }
+
+    private static void send(Message message, StreamObserver<byte[]> out) {
+        Exchange.current().makeRoom(message.getSerializedSize());
+        out.onNext(message.toByteArray());
+    }
+
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> method(
+            String name, Q prototype, ServerCalls.ServerStreamingMethod<Q, byte[]> body) {
+        boolean isStreaming = DECLARED.findMethodByName(name).isServerStreaming();
+        MethodDescriptor<Q, byte[]> method = MethodDescriptor.newBuilder(
+                        ProtoUtils.marshaller(prototype), BytesMarshaller.INSTANCE)
+                .setFullMethodName(fullName(name))
+                .setType(isStreaming ? MethodType.SERVER_STREAMING : MethodType.UNARY)
+                .build();
+        return ServerMethodDefinition.create(
+                method,
+                isStreaming ? ServerCalls.asyncServerStreamingCall(body) : ServerCalls.asyncUnaryCall(body::invoke));
+    }
+}

@@ -1,0 +1,226 @@
+package io.revtree.server.watch;
+
+import io.revtree.CommitId;
+import io.revtree.Registration;
+import io.revtree.server.Caller;
+import io.revtree.service.Feed;
+import io.revtree.service.WatchEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.AbstractConnector;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One watch over HTTP or gRPC. Each event names its commit, so that a client resumes exactly where its connection
+ * broke.
+ *
+ * <p>No thread waits for a slow client. If it is behind by more than {@value #PENDING_BYTES_MAX} bytes, the watch ends,
+ * and begins again after the last event that was queued once the client has read all. Thread-safe.
+ */
+final class EventStream {
+
+    private static final int PENDING_BYTES_MAX = 1 << 16;
+    private static final int TOGETHER_BYTES_MAX = 1 << 14;
+
+    private final Caller caller;
+    private final Feed feed;
+    private final String pattern;
+    private final EventFormat format;
+    private final SharedEvents events;
+    private final EventSink sink;
+    private final Set<EventStream> streams;
+    private volatile boolean isBranchDeleted;
+
+    // Guarded by this.
+    private final Queue<byte[]> pending = new ArrayDeque<>();
+    private int pendingBytes;
+    private boolean isWriting;
+    private boolean isClosing;
+    private boolean isEnded;
+    private Feed.@Nullable Watch watch;
+    private CommitId last;
+
+    /**
+     * Creates a stream.
+     *
+     * @param caller gets no event of a commit that follows the end of the login
+     * @param streams the open streams, which contain this one from its start to its end
+     */
+    EventStream(
+            Watches.Accepted accepted,
+            Caller caller,
+            EventFormat format,
+            SharedEvents events,
+            EventSink sink,
+            Set<EventStream> streams) {
+        this.caller = caller;
+        this.feed = accepted.feed();
+        this.pattern = accepted.pattern();
+        this.last = accepted.start();
+        this.format = format;
+        this.events = events;
+        this.sink = sink;
+        this.streams = streams;
+    }
+
+    /** Sends the headers, and begins to watch. */
+    synchronized void start() {
+        watch = feed.watch(last, this::changed); // its events wait until this returns
+        streams.add(this); // no earlier, or a heart-beat would begin a second watch
+        add(format.position(last));
+    }
+
+    private void changed(WatchEvent event) {
+        if (!caller.isLoggedIn()) {
+            close();
+            return;
+        }
+        byte[] text;
+        try {
+            text = events.get(format, pattern, event);
+        } catch (RuntimeException | OutOfMemoryError e) { // the client connects again, and misses nothing
+            end(e);
+            return;
+        }
+        Registration behind = null;
+        synchronized (this) {
+            if (isEnded) {
+                return;
+            }
+            last = event.commit().id();
+            add(text);
+            if (pendingBytes > PENDING_BYTES_MAX) {
+                behind = watch;
+                watch = null;
+            }
+        }
+        close(behind);
+    }
+
+    /**
+     * Sends the position of the watch, without data: clients and proxies see that the connection lives, and a client
+     * that reconnects does not begin at an event of long ago. Ends the stream instead if the login has ended.
+     */
+    void beat() {
+        if (caller.isLoggedIn()) {
+            sendPosition();
+        } else {
+            close();
+        }
+    }
+
+    private synchronized void sendPosition() {
+        if (isEnded || isWriting) {
+            return;
+        }
+        CommitId passed = watch == null ? null : watch.position();
+        add(format.position(passed == null ? last : passed));
+    }
+
+    /**
+     * Ends the stream, without waiting. An event that is being sent gets as much time as idle connections of a stopping
+     * server. The client connects again, and continues after the last event that it has received.
+     */
+    void close() {
+        synchronized (this) {
+            isClosing = true;
+            if (isWriting
+                    && !isEnded
+                    && sink.request().getConnectionMetaData().getConnector() instanceof AbstractConnector port) {
+                port.getScheduler().schedule(() -> end(null), port.getShutdownIdleTimeout(), TimeUnit.MILLISECONDS);
+                return;
+            }
+        }
+        end(null);
+    }
+
+    Feed feed() {
+        return feed;
+    }
+
+    /** Ends the stream as {@link #close()} does, and tells the client that the branch was deleted. */
+    void closeDeleted() {
+        isBranchDeleted = true;
+        close();
+    }
+
+    /** Ends a watch. Not while this stream is locked, since that waits for a call of {@link #changed}. */
+    private static void close(@Nullable Registration watch) {
+        if (watch != null) {
+            watch.close();
+        }
+    }
+
+    private void add(byte[] text) {
+        pending.add(text);
+        pendingBytes += text.length;
+        if (!isWriting && !isClosing) {
+            write();
+        }
+    }
+
+    private void write() {
+        List<byte[]> next = next();
+        if (!next.isEmpty()) {
+            isWriting = true;
+            int bytes = next.stream().mapToInt(event -> event.length).sum();
+            sink.send(next, Callback.from(() -> written(bytes), this::end));
+        } else if (watch == null) {
+            watch = feed.watch(last, this::changed);
+        }
+    }
+
+    /** Takes the events that are sent next: one large event, or several small ones together. */
+    private List<byte[]> next() {
+        List<byte[]> next = new ArrayList<>();
+        int bytes = 0;
+        while (!pending.isEmpty() && (next.isEmpty() || bytes + pending.element().length <= TOGETHER_BYTES_MAX)) {
+            bytes += pending.element().length;
+            next.add(pending.remove());
+        }
+        return next;
+    }
+
+    private void written(int bytes) {
+        synchronized (this) {
+            pendingBytes -= bytes;
+            isWriting = false;
+            if (!isClosing && !isEnded) {
+                write();
+                return;
+            }
+        }
+        end(null);
+    }
+
+    /** Ends the response, and the connection too if it is in the middle of an event. */
+    private void end(@Nullable Throwable fault) {
+        Registration open;
+        Throwable broken;
+        synchronized (this) {
+            if (isEnded) {
+                return;
+            }
+            isEnded = true;
+            broken = fault == null && isWriting ? new EofException("the server ends its watches") : fault;
+            pending.clear();
+            open = watch;
+            watch = null;
+        }
+        streams.remove(this);
+        if (broken != null) {
+            sink.abort(broken);
+        } else if (isBranchDeleted) {
+            sink.endDeleted(feed.branch());
+        } else {
+            sink.end();
+        }
+        close(open);
+    }
+}

@@ -1,0 +1,114 @@
+package io.revtree.server.watch;
+
+import io.revtree.CommitId;
+import io.revtree.server.Caller;
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
+import io.revtree.service.Feed;
+import io.revtree.service.TreeService;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.util.thread.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/** The open watches of a server. They get heart-beats, and end with their login, their branch or the server. Thread-safe. */
+public final class Watches implements AutoCloseable {
+
+    public static final int STREAMS_MAX = 10_000;
+
+    /** The longest time between two looks at whether the watched branches exist; any process can delete one. */
+    private static final long CHECK_MILLIS_MAX = 1_000;
+
+    private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
+    private final SharedEvents events = new SharedEvents();
+
+    /** A thread of its own, since a slow store must not hold up the server's timers. */
+    private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread thread = new Thread(work, "revtree-watched-branches");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private volatile boolean isClosed;
+
+    /**
+     * A watch that has been checked, and can be opened.
+     *
+     * @param start the commit after which it begins
+     */
+    public record Accepted(Feed feed, String pattern, CommitId start) {}
+
+    /** Sends heart-beats from now on, with this time between them. */
+    public void start(Scheduler scheduler, long millis) {
+        long pause = Math.max(1, Math.min(millis, CHECK_MILLIS_MAX));
+        var unused = checks.scheduleWithFixedDelay(this::closeDeleted, pause, pause, TimeUnit.MILLISECONDS);
+        scheduleBeat(scheduler, millis);
+    }
+
+    private void scheduleBeat(Scheduler scheduler, long millis) {
+        scheduler.schedule(() -> beat(scheduler, millis), millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void beat(Scheduler scheduler, long millis) {
+        if (!isClosed) {
+            streams.forEach(EventStream::beat);
+            scheduleBeat(scheduler, millis);
+        }
+    }
+
+    /** Ends the streams whose branch was deleted, of which a feed tells its listeners nothing. */
+    private void closeDeleted() {
+        Map<String, Boolean> deleted = new HashMap<>();
+        for (EventStream stream : List.copyOf(streams)) {
+            if (deleted.computeIfAbsent(
+                    stream.feed().branch(), name -> stream.feed().isDeleted())) {
+                stream.closeDeleted();
+            }
+        }
+    }
+
+    /**
+     * Checks a request for a watch.
+     *
+     * @param branch null for that of the service
+     * @param from the revision after which the watch begins; null for the newest commit
+     * @throws Refusal if there are too many watches
+     */
+    public Accepted accept(TreeService tree, @Nullable String branch, String pattern, @Nullable String from) {
+        Feed feed = tree.feed(branch, pattern);
+        CommitId start = feed.start(from);
+        if (isClosed || streams.size() >= STREAMS_MAX) {
+            throw new Refusal(Reason.BUSY, "the server takes no more watches for now; try again");
+        }
+        return new Accepted(feed, pattern, start);
+    }
+
+    /** Begins to send the events of a watch. Returns an action that ends it, for a sink that sees its client leave. */
+    public Runnable open(Accepted watch, Caller caller, EventFormat format, EventSink sink) {
+        EventStream stream = new EventStream(watch, caller, format, events, sink, streams);
+        stream.start();
+        if (isClosed) { // meanwhile, and perhaps without seeing this stream
+            stream.close();
+        }
+        return stream::close;
+    }
+
+    /** Returns how many streams are open. */
+    public int count() {
+        return streams.size();
+    }
+
+    /** Ends all streams. Their clients connect again, to another server or later. */
+    @Override
+    public void close() {
+        isClosed = true;
+        checks.shutdown();
+        List.copyOf(streams).forEach(EventStream::close);
+    }
+}

@@ -1,0 +1,148 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.protobuf.Any;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.protobuf.StatusProto;
+import io.revtree.examples.access.Device;
+import io.revtree.v1.TreeProtos.CommitRequest;
+import io.revtree.v1.TreeProtos.CommitResult;
+import io.revtree.v1.TreeProtos.Edit;
+import io.revtree.v1.TreeProtos.Fault;
+import io.revtree.v1.TreeProtos.GetRequest;
+import io.revtree.v1.TreeProtos.Node;
+import io.revtree.v1.TreeProtos.WatchEvent;
+import io.revtree.v1.TreeProtos.WatchRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The gRPC clients of Java, Python and Go, behind the proxy that the manual describes. */
+class NginxTest {
+
+    private static final String DEVICE = "/devices/olt-01";
+    private static final GetRequest MISSING =
+            GetRequest.newBuilder().setPath("/devices/none").build();
+
+    private final Programs programs;
+    private final TokenFile tokens;
+    private final String token;
+    private final ServedNetwork network;
+    private final Nginx nginx;
+    private final GrpcClient nobody;
+    private final GrpcClient walter;
+
+    NginxTest(@TempDir Path folder) throws IOException, InterruptedException {
+        Programs.find("nginx");
+        programs = new Programs(folder);
+        tokens = new TokenFile(folder.resolve("tokens"));
+        token = tokens.add("python", Role.WRITE);
+        network = new ServedNetwork(builder -> builder.tokens(tokens).behindProxy());
+        nginx = new Nginx(network.server.uri(), folder);
+        nobody = GrpcClient.of(
+                nginx.uri,
+                TlsChannelCredentials.newBuilder()
+                        .trustManager(Nginx.CERTIFICATE.toFile())
+                        .build());
+        walter = nobody.with("authorization", "Bearer " + token);
+    }
+
+    @AfterEach
+    void close() {
+        nobody.close();
+        nginx.close();
+        network.close();
+    }
+
+    private static CommitRequest vendor(String vendor) {
+        Any patch = Any.pack(Device.newBuilder().setVendor(vendor).build());
+        return CommitRequest.newBuilder()
+                .addEdits(Edit.newBuilder().setPath(DEVICE).setPatch(patch))
+                .build();
+    }
+
+    @Test
+    void errorsKeepTheirStatusAndDetails() throws IOException {
+        GrpcClient rita = nobody.with("authorization", "Bearer " + tokens.add("rita", Role.READ));
+        CommitRequest large = vendor("x".repeat(1 << 20));
+
+        Throwable missing = catchThrowable(() -> walter.call("Get", MISSING, Node.getDefaultInstance()));
+
+        assertThat(missing).hasMessageStartingWith("NOT_FOUND: /devices/none");
+        Any details = Objects.requireNonNull(StatusProto.fromThrowable(missing)).getDetails(0);
+        assertThat(details.unpack(Fault.class).getPath()).isEqualTo("/devices/none");
+        assertThatThrownBy(() -> nobody.call("Commit", large, CommitResult.getDefaultInstance()))
+                .hasMessageStartingWith("UNAUTHENTICATED");
+        assertThatThrownBy(() -> rita.call("Commit", vendor("x"), CommitResult.getDefaultInstance()))
+                .hasMessageStartingWith("PERMISSION_DENIED");
+    }
+
+    @Test
+    void aClientRetriesByItsPolicy() {
+        assertThat(walter.attempts("Get", MISSING)).isEqualTo(GrpcClient.ATTEMPTS_MAX);
+    }
+
+    @Test
+    void aChannelWithManyWatchesGetsEventsAndAnswers() {
+        WatchRequest request = WatchRequest.newBuilder().setPattern(DEVICE).build();
+        List<Iterator<WatchEvent>> watches = new ArrayList<>();
+        for (int i = 0; i < 130; i++) {
+            watches.add(walter.stream("Watch", request, WatchEvent.getDefaultInstance()));
+        }
+        watches.forEach(Iterator::next);
+
+        CommitResult made = walter.call("Commit", vendor("Fjord"), CommitResult.getDefaultInstance());
+
+        for (Iterator<WatchEvent> watch : watches) {
+            WatchEvent event = watch.next();
+            while (!event.hasCommit()) {
+                event = watch.next();
+            }
+            assertThat(event.getCommit().getCommit()).isEqualTo(made.getCommit());
+        }
+    }
+
+    @Test
+    void aPythonProgramReadsCommitsWatchesAndIsRefused() throws Exception {
+        String output = programs.run(
+                programs.pythonWithService(),
+                Programs.script("grpc_client.py"),
+                nginx.uri.getAuthority(),
+                token,
+                Nginx.CERTIFICATE.toString());
+
+        assertThat(output).isEmpty();
+        assertThat(network.root.get(DEVICE, Device.class).getVlan()).isEqualTo(102);
+    }
+
+    private String grpcurl(String request, String... rest) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(Programs.find("grpcurl"), "-d", request));
+        command.addAll(List.of("-cacert", Nginx.CERTIFICATE.toString(), "-H", "authorization: Bearer " + token));
+        command.add(nginx.uri.getAuthority());
+        command.addAll(List.of(rest));
+        return programs.run(command.toArray(String[]::new));
+    }
+
+    @Test
+    void grpcurlNeedsNoFiles() throws Exception {
+        String commit = """
+                {"edits": [{"path": "/devices/olt-01",
+                            "patch": {"@type": "type.googleapis.com/access.Device", "vlan": 9}}]}""";
+
+        assertThat(grpcurl(commit, "revtree.v1.Tree/Commit")).contains("\"vlan\": 7", "\"vlan\": 9");
+        assertThat(grpcurl("{\"path\": \"/devices/none\"}", "revtree.v1.Tree/Get"))
+                .contains("Code: NotFound", "\"kind\": \"NOT_FOUND\"");
+        assertThat(grpcurl("{\"service\": \"revtree.v1.Tree\"}", "grpc.health.v1.Health/Check"))
+                .contains("\"SERVING\"");
+        assertThat(grpcurl("", "describe", "access.AdminState")).contains("enum AdminState {");
+    }
+}
