@@ -14,8 +14,8 @@ import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TimestampProto;
-import io.revtree.server.wire.HealthProtos;
-import io.revtree.server.wire.ReflectionProtos;
+import io.grpc.health.v1.HealthProto;
+import io.grpc.reflection.v1.ServerReflectionProto;
 import io.revtree.v1.TreeProtos;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +30,8 @@ final class GrpcServices {
     static byte[] ofThisBuild() {
         return FileDescriptorSet.newBuilder()
                 .addFile(TreeProtos.getDescriptor().toProto())
-                .addFile(HealthProtos.getDescriptor().toProto())
-                .addFile(ReflectionProtos.getDescriptor().toProto())
+                .addFile(HealthProto.getDescriptor().toProto())
+                .addFile(ServerReflectionProto.getDescriptor().toProto())
                 .build()
                 .toByteArray();
     }
@@ -70,9 +70,12 @@ final class GrpcServices {
         List<String> lines = new ArrayList<>();
         List<FileDescriptor> files = read(set);
         for (FileDescriptor file : files) {
-            file.getOptions()
-                    .getAllFields()
-                    .forEach((option, value) -> lines.add(file.getName() + ": " + option.getName() + " = " + value));
+            if (file.getName().startsWith("revtree/")) { // clients have the other files from gRPC
+                file.getOptions()
+                        .getAllFields()
+                        .forEach(
+                                (option, value) -> lines.add(file.getName() + ": " + option.getName() + " = " + value));
+            }
             file.getMessageTypes().forEach(message -> declare(message, lines));
         }
         methods(files)
