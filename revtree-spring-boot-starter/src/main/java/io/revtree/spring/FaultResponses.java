@@ -3,6 +3,8 @@ package io.revtree.spring;
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
+import io.revtree.RuleViolationException;
+import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -69,6 +71,13 @@ class FaultResponses {
         }
         if (fault instanceof MergeConflictException conflict) {
             problem.setProperty("conflicts", conflict.conflicts());
+        }
+        if (fault instanceof RuleViolationException refusal) {
+            problem.setProperty("violations", refusal.violations());
+            problem.setProperty("violationCount", refusal.violationCount());
+        }
+        if (fault instanceof UnexpectedChangeException unexpected) {
+            problem.setProperty("preview", unexpected.preview());
         }
         if (fault instanceof UnknownCommitException unknown) {
             problem.setProperty("transaction", unknown.transactionId().toString());

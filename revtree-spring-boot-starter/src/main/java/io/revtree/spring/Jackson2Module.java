@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.google.protobuf.Message;
+import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
 import io.revtree.RevisionId;
@@ -33,6 +34,7 @@ final class Jackson2Module extends SimpleModule {
         super("revtree");
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
+        addSerializer(ChangeId.class, ToStringSerializer.instance);
         addSerializer(CommitId.class, ToStringSerializer.instance);
         addSerializer(RevisionId.class, ToStringSerializer.instance);
         addSerializer(TransactionId.class, ToStringSerializer.instance);

@@ -1,6 +1,7 @@
 package io.revtree.spring;
 
 import com.google.protobuf.Message;
+import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
 import io.revtree.RevisionId;
@@ -33,6 +34,7 @@ final class Jackson3Module extends SimpleModule {
         super("revtree");
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
+        addSerializer(ChangeId.class, ToStringSerializer.instance);
         addSerializer(CommitId.class, ToStringSerializer.instance);
         addSerializer(RevisionId.class, ToStringSerializer.instance);
         addSerializer(TransactionId.class, ToStringSerializer.instance);

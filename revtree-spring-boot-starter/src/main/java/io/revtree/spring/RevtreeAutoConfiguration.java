@@ -74,6 +74,11 @@ public final class RevtreeAutoConfiguration {
         return new ConfigChangedMethods(root, beans);
     }
 
+    @Bean
+    static CheckBeans revtreeChecks(ObjectProvider<ConfigRoot> root, ConfigurableListableBeanFactory beans) {
+        return new CheckBeans(root, beans);
+    }
+
     /** Excludes beans that listen for changes from lazy initialization. */
     @Bean
     static LazyInitializationExcludeFilter configChangedBeans() {

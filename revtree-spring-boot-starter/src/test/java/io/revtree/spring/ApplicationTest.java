@@ -2,10 +2,14 @@ package io.revtree.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ChangeId;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigPath;
+import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionId;
+import io.revtree.Violations;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
 import java.io.IOException;
@@ -31,6 +35,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.server.ResponseStatusException;
@@ -77,6 +82,23 @@ class ApplicationTest {
         @PostMapping("/adapters")
         void addAll(@RequestBody List<Adapter> adapters) {
             root.transactVoid(tx -> adapters.forEach(adapter -> tx.add("/adapters", adapter)));
+        }
+
+        @ConfigCheck("/adapters/*")
+        void vendor(Adapter adapter, String path, Violations out) {
+            if (adapter.getVendor().equals("unknown")) {
+                out.add(path, "vendor", "known-vendor", "name the vendor");
+            }
+        }
+
+        @PostMapping("/previewed")
+        ConfigPreview preview(@RequestBody Adapter adapter) {
+            return root.prepare(tx -> tx.add("/adapters", adapter)).preview();
+        }
+
+        @PostMapping("/expected")
+        void addExpected(@RequestParam("expect") String id, @RequestBody Adapter adapter) {
+            root.with(CommitOptions.standard().expect(ChangeId.parse(id))).add("/adapters", adapter);
         }
 
         @GetMapping("/wrapped/{how}")
@@ -186,6 +208,28 @@ class ApplicationTest {
         assertThat(broken.statusCode()).isEqualTo(503);
         assertThat(broken.headers().firstValue("Retry-After")).contains("1");
         assertThat(broken.body()).doesNotContain("10.0.0.1");
+    }
+
+    @Test
+    void aRefusedCommitIsAnsweredWithItsViolations() throws Exception {
+        HttpResponse<String> refused = send("PUT", "/adapters/u", "{\"id\":\"u\",\"vendor\":\"unknown\"}");
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body())
+                .contains(
+                        "\"kind\":\"REFUSED\"",
+                        "\"violations\":[{\"path\":\"/adapters/u\",\"field\":\"vendor\",\"rule\":\"known-vendor\","
+                                + "\"message\":\"name the vendor\"}]",
+                        "\"violationCount\":1");
+    }
+
+    @Test
+    void anUnexpectedChangeIsAnsweredWithItsPreview() throws Exception {
+        String preview = send("POST", "/previewed", "{\"id\":\"p\"}").body();
+        String expected = "/expected?expect=" + preview.replaceAll(".*\"changeId\":\"(\\w{64})\".*", "$1");
+        HttpResponse<String> another = send("POST", expected, "{\"id\":\"q\"}");
+        assertThat(another.statusCode()).isEqualTo(409);
+        assertThat(another.body()).contains("\"preview\":{", "\"path\":\"/adapters/q\"");
+        assertThat(send("POST", expected, "{\"id\":\"p\"}").statusCode()).isEqualTo(200);
     }
 
     @Test
