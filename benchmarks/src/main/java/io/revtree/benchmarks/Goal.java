@@ -4,6 +4,7 @@ import io.revtree.store.StoreUrl;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -204,11 +205,24 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
 
     static final List<Goal> ALL = Stream.of(
                     EMBEDDED.stream(),
+                    Stream.of(1_000, 100_000)
+                            .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     SERVER.stream(),
                     Arrays.stream(Engine.values()).flatMap(Goal::figuresOf),
                     REDIS_CLIENTS.stream())
             .flatMap(goals -> goals)
             .toList();
+
+    private static Stream<Goal> checks(int children, boolean transactions) {
+        String name = (transactions ? "transactions" : "edits") + " of one of " + number(children) + ": ";
+        Function<String, ToDoubleFunction<Figures>> counter = wanted -> figures -> figures.counter(
+                "CheckedCommits.besideRelease", wanted, "children=" + children, "transactions=" + transactions);
+        return Stream.of(
+                atLeast(name + "without checks", "commits/s", Double.NaN, counter.apply("uncheckedPerSecond")),
+                atLeast(name + "relative to the other release", "times", 0.97, counter.apply("ratioToRelease")),
+                atLeast(name + "with one check, relative to none", "times", Double.NaN, counter.apply("checkedRatio")),
+                atMost(name + "time of that check", "µs", Double.NaN, counter.apply("checkMicros")));
+    }
 
     private static Stream<Goal> figuresOf(Engine engine) {
         String name = engine.label() + ": ";
