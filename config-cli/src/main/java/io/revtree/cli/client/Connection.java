@@ -46,12 +46,12 @@ final class Connection {
         T receive(HttpURLConnection response) throws IOException;
     }
 
-    private final ServerAddress address;
+    private final ServerUrl address;
     private final @Nullable String token;
     private final Answers answers;
     private final Refusals refusals;
 
-    Connection(ServerAddress address, @Nullable String token, Answers answers) {
+    Connection(ServerUrl address, @Nullable String token, Answers answers) {
         this.address = address;
         this.token = token;
         this.answers = answers;

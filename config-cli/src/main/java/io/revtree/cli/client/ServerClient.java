@@ -49,7 +49,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
     /** Null until the server has told a state. */
     private volatile @Nullable String branch;
 
-    private ServerClient(ServerAddress address, @Nullable String token, Consumer<String> warnings) {
+    private ServerClient(ServerUrl address, @Nullable String token, Consumer<String> warnings) {
         this.connection = new Connection(address, token, answers);
         this.warnings = warnings;
     }
@@ -68,7 +68,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
             throw RequestException.malformed(
                     "the token is empty, or has spaces or special characters; give it as revtree token prints it");
         }
-        return new ServerClient(ServerAddress.parse(url), token, warnings);
+        return new ServerClient(ServerUrl.parse(url), token, warnings);
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param connectTimeout how long connecting may take
  * @param requestTimeout how long the server may take to begin an answer, and may pause within it
  */
-record ServerAddress(String base, @Nullable SSLSocketFactory tls, Duration connectTimeout, Duration requestTimeout) {
+record ServerUrl(String base, @Nullable SSLSocketFactory tls, Duration connectTimeout, Duration requestTimeout) {
 
     private static final int PORT = 7380;
     private static final int SECURE_PORT = 443;
@@ -34,7 +34,7 @@ record ServerAddress(String base, @Nullable SSLSocketFactory tls, Duration conne
      *
      * @throws InvalidStoreUrlException if it names no server, or one that would get the token unprotected
      */
-    static ServerAddress parse(String text) {
+    static ServerUrl parse(String text) {
         if (!text.matches("(?is)https?://.+")) {
             throw new InvalidStoreUrlException(
                     "the URL of a server begins with https://, or with http:// on this machine; a store's URL needs --store");
@@ -62,7 +62,7 @@ record ServerAddress(String base, @Nullable SSLSocketFactory tls, Duration conne
                         url + " would send the token over the network for all to read; write https://");
             }
         }
-        return new ServerAddress(
+        return new ServerUrl(
                 base(url, hosts.get(0)),
                 isSecure ? TlsSettings.of(url).context().getSocketFactory() : null,
                 url.duration("connectTimeout", Duration.ofSeconds(5), LEAST, MOST),

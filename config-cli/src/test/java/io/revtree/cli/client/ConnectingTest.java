@@ -1,0 +1,138 @@
+package io.revtree.cli.client;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import io.revtree.Commit;
+import io.revtree.ConfigException;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import io.revtree.store.InvalidStoreUrlException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import io.revtree.store.StoreException;
+import io.revtree.store.StoreUnavailableException;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import io.revtree.service.TreeHead;
+import io.revtree.store.UnknownOutcomeException;
+import io.revtree.service.request.Write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static io.revtree.cli.client.ServedSite.COMMIT;
+import static io.revtree.cli.client.ServedSite.assigning;
+import com.sun.net.httpserver.HttpServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+
+/** URLs, tokens, TLS, and programs that are not the expected server. */
+class ConnectingTest {
+
+    private static final Path TLS = Path.of("../config-server/src/test/resources/io/revtree/server/tls");
+
+    private static String branchAt(Object url, @Nullable String token) {
+        try (ServerClient client = ServerClient.connect(url.toString(), token, line -> {})) {
+            return client.branch();
+        }
+    }
+
+    @Test
+    void theTokenDecidesAuthorAndRights(@TempDir Path folder) throws IOException {
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        String read = tokens.add("reader", Role.READ);
+        String write = tokens.add("writer", Role.WRITE);
+        try (ServedSite site = new ServedSite(builder -> builder.tokens(tokens).pathPrefix("/revtree"));
+                ServerClient reader = ServerClient.connect(site.server.uri() + "/", read, line -> {});
+                ServerClient writer = ServerClient.connect(site.server.uri().toString(), write, line -> {})) {
+            Write change = assigning("/single", "n=1");
+            TreeHead head = writer.head(null);
+
+            assertThat(head.write(change, COMMIT).commit()).extracting(Commit::author).isEqualTo("writer");
+            assertThatThrownBy(() -> reader.head(null).write(change, COMMIT)).isInstanceOf(ConfigException.class).hasMessageContaining("this needs write");
+            assertThatThrownBy(site.remote::branch).isInstanceOf(StoreException.class).hasMessageContaining("needs a token");
+            assertThat(tokens.remove("writer")).isTrue();
+            assertThatThrownBy(() -> head.write(change, COMMIT)).isExactlyInstanceOf(StoreException.class).hasMessageContaining("does not know the token").hasMessageNotContaining(write);
+        }
+    }
+
+    @Test
+    void tlsTakesAnAuthorityAndAClientCertificate(@TempDir Path folder) throws IOException {
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        assertThat(tokens.add("second", Role.READ)).isNotEmpty();
+        try (ServedSite site = new ServedSite(builder -> builder.tls(TLS.resolve("first.crt"), TLS.resolve("first.key")).clientCertificates(TLS.resolve("second.crt"), tokens))) {
+            String trusting = site.server.uri() + "?ca=" + TLS.resolve("first.crt");
+
+            assertThat(branchAt(trusting + "&cert=" + TLS.resolve("second.crt") + "&key=" + TLS.resolve("second.key"), null)).isEqualTo("main");
+            assertThatThrownBy(() -> branchAt(trusting, null)).hasMessageContaining("needs a token");
+            assertThatThrownBy(site.remote::branch).isInstanceOf(StoreException.class).hasMessageContaining("?ca=FILE");
+        }
+    }
+
+    /** Only the URL is parsed; nothing connects. */
+    @ParameterizedTest
+    @CsvSource({
+        "http://config.example, for all to read",
+        "https://anna:secret@config.example, has no login",
+        "https://config.example?token=secret, has no login",
+        "https://config.example?timeout=1s, no option timeout",
+        "http://localhost?ca=ca.crt, is for TLS",
+        "redis://:secret@localhost, needs --store"
+    })
+    void aWrongUrlIsRefusedWithoutItsSecrets(String url, String problem) {
+        assertThatThrownBy(() -> ServerUrl.parse(url)).isInstanceOf(InvalidStoreUrlException.class).hasMessageContaining(problem).hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void aTokenThatNoHeaderCanCarryIsNotShown() {
+        assertThatThrownBy(() -> ServerClient.connect("http://localhost", "secret\nmore", line -> {})).hasMessageContaining("the token").hasMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            404 | application/problem+json | {"kind": "NOT_FOUND", "detail": "there is nothing at /v1/state; see docs/server.md"} | Revtree 0.2
+            404 | application/problem+json | {"kind": "NOT_FOUND", "detail": "there is nothing at /x/v1/state; see docs/server.md"} | check the path
+            503 | application/problem+json | {"kind": "TRY_AGAIN", "detail": "redis is down"} | redis is down
+            200 | text/html                | <html>    | not a Revtree server
+            200 | application/json         | {"a": 1}  | not one of Revtree
+            200 | application/json         | [1        | not one of Revtree
+            502 | text/html                | <html>    | check that the server behind it runs
+            307 | text/plain               | moved     | redirects to /elsewhere;
+            """)
+    void anotherProgramIsNamedAndGetsOneRequest(int status, String type, String body, String problem) throws IOException {
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            requests.incrementAndGet();
+            exchange.getResponseHeaders().add("Content-Type", type);
+            exchange.getResponseHeaders().add("Location", "/elsewhere?code=1");
+            exchange.sendResponseHeaders(status, body.length());
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        other.start();
+        try (ServerClient client = ServerClient.connect("http://127.0.0.1:" + other.getAddress().getPort(), "token", line -> {})) {
+            assertThatThrownBy(() -> client.deleteRef(RefKind.TAG, "t", RefCondition.NONE)).isInstanceOf(StoreException.class).isNotInstanceOf(UnknownOutcomeException.class).hasMessageContaining(problem);
+            assertThat(requests).hasValue(1);
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
+    void aServerThatNeitherReadsNorAnswersIsGivenUp() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            String url = "http://127.0.0.1:" + silent.getLocalPort() + "?requestTimeout=100ms";
+            Connection connection = new Connection(ServerUrl.parse(url), null, new Answers(new Schemas()));
+            ApiRequest large = new ApiRequest("POST", "/v1/commits").body("x".repeat(8 << 20));
+
+            assertThatThrownBy(() -> branchAt(url, null)).isInstanceOf(StoreUnavailableException.class);
+            assertThatThrownBy(() -> connection.json(large, answer -> answer)).isInstanceOf(UnknownOutcomeException.class);
+        }
+    }
+}
