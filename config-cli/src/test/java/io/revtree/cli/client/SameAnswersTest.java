@@ -227,11 +227,15 @@ class SameAnswersTest {
         assertSame("log", service -> service.at(null).log("/items"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"/", "/items", "/items/a", "/items/", "/items/..", "/items/none", "/items/none/parts", "/single", "/single/parts", "/notes/0", "/notes/x", "/itmes", "/items/a/text", "items", "/items/%zz"})
-    void readsOfAPathAreTheSame(String path) {
+    @Test
+    void readsOfAnyPathAreTheSame() {
         site.add("a", "", "..");
         site.assign("main", "/items/a", "n=1");
+
+        Stream.of("/", "/items", "/items/a", "/items/", "/items/..", "/items/none", "/items/none/parts", "/single", "/single/parts", "/notes/0", "/notes/x", "/itmes", "/items/a/text", "items", "/items/%zz").forEach(this::assertSameReads);
+    }
+
+    private void assertSameReads(String path) {
         Map<String, Function<TreeState, Object>> reads = Map.ofEntries(
                 Map.entry("place", state -> state.place(path)),
                 Map.entry("exists", state -> state.exists(path)),
@@ -246,7 +250,7 @@ class SameAnswersTest {
                 Map.entry("log", state -> state.log(path)),
                 Map.entry("blame", state -> state.blame(path, false, false)));
 
-        reads.forEach((name, read) -> assertSame(name, service -> read.apply(service.at(null))));
+        reads.forEach((name, read) -> assertSame(name + " " + path, service -> read.apply(service.at(null))));
         assertSame("diff", service -> service.diff(new DiffRequest("main~2", "main", path, true)));
         assertSame("summary", service -> service.summary(service.at("main~1").commit(), path, 2));
     }

@@ -1,5 +1,7 @@
 package io.revtree.server.resource;
 
+import java.util.function.Supplier;
+
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
@@ -64,15 +66,13 @@ public final class TreeResource {
         PageRequest page = isContainer ? parameters.page() : null;
         parameters.refuseOthers();
 
-        String tag = state.tag(path, depth).toString();
-        Reply reply;
-        if (Preconditions.isKnown(call, tag)) {
-            reply = Reply.empty(304);
-        } else if (page != null) {
-            reply = list(call, state, place.path(), depth, page);
-        } else {
-            reply = node(call, state.get(path, depth));
+        Supplier<Reply> content =
+                () -> page == null ? node(call, state.get(path, depth)) : list(call, state, place.path(), depth, page);
+        if (isContainer != place.isContainer()) {
+            return content.get(); // which the service refuses, also for an absent node
         }
+        String tag = state.tag(path, depth).toString();
+        Reply reply = Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get();
         return reply.tagged(tag).showing(state.commit()).with("Vary", BinaryValues.HEADER);
     }
 

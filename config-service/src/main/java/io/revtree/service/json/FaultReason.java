@@ -1,5 +1,7 @@
 package io.revtree.service.json;
 
+import io.revtree.TypeMismatchException;
+
 import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigException;
 import io.revtree.ContentionException;
@@ -41,6 +43,7 @@ public enum FaultReason {
 
     NO_SUCH_NODE(NodeNotFoundException.class, NodeNotFoundException::new),
     NOT_A_CONTAINER(NotAContainerException.class, NotAContainerException::new),
+    TYPE_MISMATCH(TypeMismatchException.class, TypeMismatchException::new),
     INVALID_PATH(InvalidPathException.class, InvalidPathException::new),
     DUPLICATE_KEY(DuplicateKeyException.class, DuplicateKeyException::new),
     KEY_CHANGED(KeyChangeException.class, KeyChangeException::new),
