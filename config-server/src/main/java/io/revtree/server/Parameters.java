@@ -50,19 +50,6 @@ public final class Parameters {
         return parsed;
     }
 
-    /** Returns the fields of a message as parameters, by their names. Those that are unset or messages are left out. */
-    static Parameters of(Message message) {
-        Parameters fields = new Parameters();
-        message.getAllFields().forEach((field, value) -> {
-            if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
-                List<?> all = value instanceof List<?> several ? several : List.of(value);
-                fields.values.put(
-                        field.getName(), all.stream().map(String::valueOf).toList());
-            }
-        });
-        return fields;
-    }
-
     private static String decode(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);

@@ -63,8 +63,7 @@ final class Routes {
                 new Route("PUT", "/v1/branches/*", WRITE, RefsResource.BRANCHES::set),
                 new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
                 new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
-                new Route("GET", "/v1/watch", READ, call ->
-                        (Answer.Direct) (response, callback) -> watches.open(call, response, callback)),
+                new Route("GET", "/v1/watch", READ, watches::watch),
                 new Route("GET", "/v1/caller", READ, CallerResource::caller),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),

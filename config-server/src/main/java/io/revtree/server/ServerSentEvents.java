@@ -1,5 +1,8 @@
 package io.revtree.server;
 
+import io.revtree.service.TreeService;
+import io.revtree.server.http.ValueForm;
+
 import com.google.gson.stream.JsonWriter;
 import io.revtree.CommitId;
 import io.revtree.server.watch.EventFormat;
@@ -11,8 +14,14 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Events as browsers read them: a name, the commit as the id, and JSON. */
-record ServerSentEvents(TreeJson json) implements EventFormat {
+/**
+ * Events as browsers read them: a name, the commit as the id, and JSON. Watches with equal formats share their bytes.
+ *
+ * @param tree has the schemas of the nodes
+ * @param form the form of the nodes
+ * @param changesMax the number of changes that an event shows
+ */
+record ServerSentEvents(TreeService tree, ValueForm form, int changesMax) implements EventFormat {
 
     @Override
     public byte[] position(CommitId commit) {
@@ -22,6 +31,7 @@ record ServerSentEvents(TreeJson json) implements EventFormat {
     @Override
     public byte[] event(WatchEvent event) {
         StringWriter data = new StringWriter();
+        TreeJson json = form.json(tree);
         String name;
         try (JsonWriter out = new JsonWriter(data)) {
             if (!(event instanceof WatchEvent.Changed changed)) {
@@ -29,13 +39,15 @@ record ServerSentEvents(TreeJson json) implements EventFormat {
                 TreeJson.commit(out, event.commit());
             } else if (changed.skippedFrom() == null) {
                 name = "commit";
-                json.commit(out, changed.commit(), FirstChanges.of(changed.changes(), FirstChanges.STANDARD_MAX));
+                json.commit(out, changed.commit(), FirstChanges.of(changed.changes(), changesMax));
             } else {
                 name = "skipped";
                 out.beginObject();
                 out.name("from").value(changed.skippedFrom().id().toString());
                 out.name("to").value(changed.commit().id().toString());
-                json.changes(out, FirstChanges.of(changed.changes(), FirstChanges.STANDARD_MAX));
+                TreeJson.commit(out.name("from_commit"), changed.skippedFrom());
+                TreeJson.commit(out.name("to_commit"), changed.commit());
+                json.changes(out, FirstChanges.of(changed.changes(), changesMax));
                 out.endObject();
             }
         } catch (IOException e) {

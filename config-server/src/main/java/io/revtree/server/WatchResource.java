@@ -1,5 +1,7 @@
 package io.revtree.server;
 
+import io.revtree.server.http.ValueForm;
+
 import com.google.gson.JsonPrimitive;
 import io.revtree.server.watch.EventSink;
 import io.revtree.server.watch.Watches;
@@ -17,23 +19,27 @@ final class WatchResource {
 
     private final TreeService tree;
     private final Watches watches;
-    private final ServerSentEvents format;
 
+    /** @param tree the service of no single caller, so that the watches of all can share their events */
     WatchResource(TreeService tree, Watches watches) {
         this.tree = tree;
         this.watches = watches;
-        this.format = new ServerSentEvents(new TreeJson(tree.codec()));
     }
 
     /** Starts a stream of events. The response stays open when this returns. */
-    void open(Call call, Response response, Callback callback) {
+    Answer.Direct watch(Call call) {
+        return (response, callback) -> open(call, response, callback);
+    }
+
+    private void open(Call call, Response response, Callback callback) {
+        ServerSentEvents format = new ServerSentEvents(tree, ValueForm.of(call.request()), call.parameters().changesMax());
         String pattern = call.parameters().required("pattern");
         String branch = call.parameters().text("branch");
         String from = call.parameters().text("from");
         call.parameters().refuseOthers();
         String resumed = call.header("Last-Event-ID");
         Watches.Accepted watch =
-                watches.accept(tree, branch, pattern, resumed == null || resumed.isEmpty() ? from : resumed);
+                watches.accept(call.tree(), branch, pattern, resumed == null || resumed.isEmpty() ? from : resumed);
         response.setStatus(200);
         response.getHeaders().put("Content-Type", "text/event-stream");
         response.getHeaders().put("Cache-Control", "no-store");
