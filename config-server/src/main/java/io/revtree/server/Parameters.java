@@ -1,7 +1,5 @@
 package io.revtree.server;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import io.revtree.FaultKind;
 import io.revtree.PageRequest;
 import io.revtree.service.FirstChanges;

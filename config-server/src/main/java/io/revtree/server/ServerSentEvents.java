@@ -1,12 +1,11 @@
 package io.revtree.server;
 
-import io.revtree.service.TreeService;
-import io.revtree.server.http.ValueForm;
-
 import com.google.gson.stream.JsonWriter;
 import io.revtree.CommitId;
+import io.revtree.server.http.ValueForm;
 import io.revtree.server.watch.EventFormat;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.TreeService;
 import io.revtree.service.WatchEvent;
 import io.revtree.service.json.TreeJson;
 import java.io.IOException;

@@ -1,12 +1,10 @@
 package io.revtree.server;
 
-import io.revtree.server.http.ValueForm;
-
 import com.google.gson.JsonPrimitive;
+import io.revtree.server.http.ValueForm;
 import io.revtree.server.watch.EventSink;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.TreeService;
-import io.revtree.service.json.TreeJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,7 +30,8 @@ final class WatchResource {
     }
 
     private void open(Call call, Response response, Callback callback) {
-        ServerSentEvents format = new ServerSentEvents(tree, ValueForm.of(call.request()), call.parameters().changesMax());
+        ServerSentEvents format = new ServerSentEvents(
+                tree, ValueForm.of(call.request()), call.parameters().changesMax());
         String pattern = call.parameters().required("pattern");
         String branch = call.parameters().text("branch");
         String from = call.parameters().text("from");

@@ -1,35 +1,35 @@
 package io.revtree.cli.client;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import static io.revtree.cli.client.ServedSite.COMMIT;
+import static io.revtree.cli.client.ServedSite.assigning;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
 import io.revtree.Commit;
 import io.revtree.ConfigException;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.Write;
+import io.revtree.store.InvalidStoreUrlException;
+import io.revtree.store.StoreException;
+import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import io.revtree.store.InvalidStoreUrlException;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.revtree.service.request.RefCondition;
-import io.revtree.service.request.RefKind;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import io.revtree.store.StoreException;
-import io.revtree.store.StoreUnavailableException;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import io.revtree.service.TreeHead;
-import io.revtree.store.UnknownOutcomeException;
-import io.revtree.service.request.Write;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static io.revtree.cli.client.ServedSite.COMMIT;
-import static io.revtree.cli.client.ServedSite.assigning;
-import com.sun.net.httpserver.HttpServer;
-import io.revtree.server.Role;
-import io.revtree.server.TokenFile;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** URLs, tokens, TLS, and programs that are not the expected server. */
 class ConnectingTest {
@@ -53,11 +53,20 @@ class ConnectingTest {
             Write change = assigning("/single", "n=1");
             TreeHead head = writer.head(null);
 
-            assertThat(head.write(change, COMMIT).commit()).extracting(Commit::author).isEqualTo("writer");
-            assertThatThrownBy(() -> reader.head(null).write(change, COMMIT)).isInstanceOf(ConfigException.class).hasMessageContaining("this needs write");
-            assertThatThrownBy(site.remote::branch).isInstanceOf(StoreException.class).hasMessageContaining("needs a token");
+            assertThat(head.write(change, COMMIT).commit())
+                    .extracting(Commit::author)
+                    .isEqualTo("writer");
+            assertThatThrownBy(() -> reader.head(null).write(change, COMMIT))
+                    .isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("this needs write");
+            assertThatThrownBy(site.remote::branch)
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("needs a token");
             assertThat(tokens.remove("writer")).isTrue();
-            assertThatThrownBy(() -> head.write(change, COMMIT)).isExactlyInstanceOf(StoreException.class).hasMessageContaining("does not know the token").hasMessageNotContaining(write);
+            assertThatThrownBy(() -> head.write(change, COMMIT))
+                    .isExactlyInstanceOf(StoreException.class)
+                    .hasMessageContaining("does not know the token")
+                    .hasMessageNotContaining(write);
         }
     }
 
@@ -65,12 +74,18 @@ class ConnectingTest {
     void tlsTakesAnAuthorityAndAClientCertificate(@TempDir Path folder) throws IOException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         assertThat(tokens.add("second", Role.READ)).isNotEmpty();
-        try (ServedSite site = new ServedSite(builder -> builder.tls(TLS.resolve("first.crt"), TLS.resolve("first.key")).clientCertificates(TLS.resolve("second.crt"), tokens))) {
+        try (ServedSite site = new ServedSite(builder -> builder.tls(TLS.resolve("first.crt"), TLS.resolve("first.key"))
+                .clientCertificates(TLS.resolve("second.crt"), tokens))) {
             String trusting = site.server.uri() + "?ca=" + TLS.resolve("first.crt");
 
-            assertThat(branchAt(trusting + "&cert=" + TLS.resolve("second.crt") + "&key=" + TLS.resolve("second.key"), null)).isEqualTo("main");
+            assertThat(branchAt(
+                            trusting + "&cert=" + TLS.resolve("second.crt") + "&key=" + TLS.resolve("second.key"),
+                            null))
+                    .isEqualTo("main");
             assertThatThrownBy(() -> branchAt(trusting, null)).hasMessageContaining("needs a token");
-            assertThatThrownBy(site.remote::branch).isInstanceOf(StoreException.class).hasMessageContaining("?ca=FILE");
+            assertThatThrownBy(site.remote::branch)
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("?ca=FILE");
         }
     }
 
@@ -85,12 +100,17 @@ class ConnectingTest {
         "redis://:secret@localhost, needs --store"
     })
     void aWrongUrlIsRefusedWithoutItsSecrets(String url, String problem) {
-        assertThatThrownBy(() -> ServerUrl.parse(url)).isInstanceOf(InvalidStoreUrlException.class).hasMessageContaining(problem).hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> ServerUrl.parse(url))
+                .isInstanceOf(InvalidStoreUrlException.class)
+                .hasMessageContaining(problem)
+                .hasMessageNotContaining("secret");
     }
 
     @Test
     void aTokenThatNoHeaderCanCarryIsNotShown() {
-        assertThatThrownBy(() -> ServerClient.connect("http://localhost", "secret\nmore", line -> {})).hasMessageContaining("the token").hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> ServerClient.connect("http://localhost", "secret\nmore", line -> {}))
+                .hasMessageContaining("the token")
+                .hasMessageNotContaining("secret");
     }
 
     @ParameterizedTest
@@ -104,7 +124,8 @@ class ConnectingTest {
             502 | text/html                | <html>    | check that the server behind it runs
             307 | text/plain               | moved     | redirects to /elsewhere;
             """)
-    void anotherProgramIsNamedAndGetsOneRequest(int status, String type, String body, String problem) throws IOException {
+    void anotherProgramIsNamedAndGetsOneRequest(int status, String type, String body, String problem)
+            throws IOException {
         AtomicInteger requests = new AtomicInteger();
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.createContext("/", exchange -> {
@@ -116,8 +137,12 @@ class ConnectingTest {
             exchange.close();
         });
         other.start();
-        try (ServerClient client = ServerClient.connect("http://127.0.0.1:" + other.getAddress().getPort(), "token", line -> {})) {
-            assertThatThrownBy(() -> client.deleteRef(RefKind.TAG, "t", RefCondition.NONE)).isInstanceOf(StoreException.class).isNotInstanceOf(UnknownOutcomeException.class).hasMessageContaining(problem);
+        try (ServerClient client =
+                ServerClient.connect("http://127.0.0.1:" + other.getAddress().getPort(), "token", line -> {})) {
+            assertThatThrownBy(() -> client.deleteRef(RefKind.TAG, "t", RefCondition.NONE))
+                    .isInstanceOf(StoreException.class)
+                    .isNotInstanceOf(UnknownOutcomeException.class)
+                    .hasMessageContaining(problem);
             assertThat(requests).hasValue(1);
         } finally {
             other.stop(0);
@@ -132,7 +157,8 @@ class ConnectingTest {
             ApiRequest large = new ApiRequest("POST", "/v1/commits").body("x".repeat(8 << 20));
 
             assertThatThrownBy(() -> branchAt(url, null)).isInstanceOf(StoreUnavailableException.class);
-            assertThatThrownBy(() -> connection.json(large, answer -> answer)).isInstanceOf(UnknownOutcomeException.class);
+            assertThatThrownBy(() -> connection.json(large, answer -> answer))
+                    .isInstanceOf(UnknownOutcomeException.class);
         }
     }
 }

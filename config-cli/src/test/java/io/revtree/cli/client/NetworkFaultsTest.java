@@ -1,29 +1,29 @@
 package io.revtree.cli.client;
 
-import org.junit.jupiter.api.AfterEach;
-import io.revtree.Commit;
-import io.revtree.service.request.Edit;
-import io.revtree.service.Feed;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.revtree.NodeNotFoundException;
-import java.util.Objects;
-import io.revtree.service.request.RefCondition;
-import io.revtree.service.request.RefKind;
-import io.revtree.store.StoreUnavailableException;
-import org.junit.jupiter.api.Test;
-import io.revtree.store.UnknownOutcomeException;
-import io.revtree.service.WatchEvent;
-import io.revtree.service.request.Write;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.revtree.cli.client.ServedSite.COMMIT;
 import static io.revtree.cli.client.ServedSite.DRY_RUN;
 import static io.revtree.cli.client.ServedSite.assigning;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.Commit;
+import io.revtree.NodeNotFoundException;
+import io.revtree.service.Feed;
+import io.revtree.service.WatchEvent;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.Write;
+import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnknownOutcomeException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Lost answers and lost connections. */
@@ -60,7 +60,9 @@ class NetworkFaultsTest {
                 () -> client.deleteRef(RefKind.TAG, "t", RefCondition.NONE))) {
             relay.writes.set(0);
 
-            assertThatThrownBy(write::run).isInstanceOf(UnknownOutcomeException.class).hasMessageContaining("the outcome is unknown");
+            assertThatThrownBy(write::run)
+                    .isInstanceOf(UnknownOutcomeException.class)
+                    .hasMessageContaining("the outcome is unknown");
             assertThat(relay.writes).hasValue(1);
         }
         assertThat(site.root.count("/notes")).isEqualTo(1);
@@ -70,14 +72,16 @@ class NetworkFaultsTest {
     void aDryRunWhoseAnswerIsLostHasChangedNothing() {
         relay.losesAnswersOfWrites = true;
 
-        assertThatThrownBy(() -> client.head(null).write(assigning("/items/a", "n=1"), DRY_RUN)).isInstanceOf(StoreUnavailableException.class);
+        assertThatThrownBy(() -> client.head(null).write(assigning("/items/a", "n=1"), DRY_RUN))
+                .isInstanceOf(StoreUnavailableException.class);
     }
 
     @Test
     void aWatchLosesNothingWhileItsConnectionIsDown() throws Exception {
         Feed feed = client.feed(null, "/items/*");
         Feed.Watch watch = feed.watch(null, events::add);
-        assertThat(((WatchEvent.Replaced) events.take()).state().exists("/items/a")).isTrue();
+        assertThat(((WatchEvent.Replaced) events.take()).state().exists("/items/a"))
+                .isTrue();
         site.assign("main", "/items/a", "text=before");
         assertThat(nextValue()).contains("\"text\":\"before\"");
 
@@ -97,7 +101,9 @@ class NetworkFaultsTest {
     }
 
     private String nextValue() throws InterruptedException {
-        return client.codec().line(Objects.requireNonNull(((WatchEvent.Changed) events.take()).changes().get(0).after()));
+        return client.codec()
+                .line(Objects.requireNonNull(
+                        ((WatchEvent.Changed) events.take()).changes().get(0).after()));
     }
 
     @Test

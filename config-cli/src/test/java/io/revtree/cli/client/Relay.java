@@ -1,18 +1,18 @@
 package io.revtree.cli.client;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.List;
-import java.util.function.Predicate;
 import java.net.ServerSocket;
-import java.util.Set;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A network between a client and a server on this machine, which can lose connections and answers. */
 final class Relay implements AutoCloseable {
@@ -65,7 +65,8 @@ final class Relay implements AutoCloseable {
 
     private static void pass(Socket from, Socket to, Predicate<String> mayPass) {
         Connection.startDaemon("relay", () -> {
-            try (from; to) {
+            try (from;
+                    to) {
                 byte[] bytes = new byte[1 << 14];
                 for (int count = from.getInputStream().read(bytes);
                         count > 0 && mayPass.test(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));

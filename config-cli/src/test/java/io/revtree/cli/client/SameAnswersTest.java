@@ -1,72 +1,70 @@
 package io.revtree.cli.client;
 
-import org.junit.jupiter.api.AfterEach;
+import static io.revtree.cli.client.ServedSite.COMMIT;
+import static io.revtree.cli.client.ServedSite.DRY_RUN;
+import static io.revtree.cli.client.ServedSite.assigning;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.Any;
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import com.google.protobuf.Struct;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.Value;
 import io.revtree.ChangeId;
-import io.revtree.service.request.Choices;
 import io.revtree.Commit;
-import io.revtree.service.Comparison;
-import io.revtree.service.request.Condition;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import com.google.protobuf.Descriptors.Descriptor;
-import io.revtree.service.request.DiffRequest;
-import com.google.protobuf.DynamicMessage;
-import io.revtree.service.request.Edit;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.service.FirstChanges;
-import java.util.function.Function;
-import java.util.HexFormat;
-import java.util.stream.IntStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.util.List;
-import java.util.Map;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
-import com.google.protobuf.Message;
-import org.jspecify.annotations.Nullable;
-import io.revtree.service.Outcome;
 import io.revtree.PageRequest;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.revtree.RuleViolationException;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.service.Comparison;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Condition;
+import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
-import io.revtree.RuleViolationException;
 import io.revtree.service.request.Search;
-import java.util.stream.Stream;
-import com.google.protobuf.StringValue;
-import com.google.protobuf.Struct;
-import org.junit.jupiter.api.Test;
-import io.revtree.service.TreeHead;
-import io.revtree.service.TreeService;
-import io.revtree.service.TreeState;
-import io.revtree.UnexpectedChangeException;
-import com.google.protobuf.UnknownFieldSet;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static io.revtree.cli.client.ServedSite.COMMIT;
-import static io.revtree.cli.client.ServedSite.DRY_RUN;
-import static io.revtree.cli.client.ServedSite.assigning;
-import com.google.protobuf.Value;
-import com.google.protobuf.Timestamp;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The client gives the answers and throws the exceptions of the service behind it. */
 class SameAnswersTest {
 
-    private static final List<String> TEXTS =
-            List.of("a", "", ".", "..", "a/b", "a,b", "%2F", "+ &=?#", "\"\\\n\r\0", "ü\u2028😀", "*", "@files", "null");
+    private static final List<String> TEXTS = List.of(
+            "a", "", ".", "..", "a/b", "a,b", "%2F", "+ &=?#", "\"\\\n\r\0", "ü\u2028😀", "*", "@files", "null");
 
-    private static final List<Double> NUMBERS = List.of(Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Double.MIN_VALUE, 0.1);
+    private static final List<Double> NUMBERS =
+            List.of(Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Double.MIN_VALUE, 0.1);
 
     private final ServedSite site = new ServedSite();
 
@@ -103,7 +101,8 @@ class SameAnswersTest {
     /** Returns all that an answer has. A message shows its bytes, and the names and types of its schema. */
     private static String shown(@Nullable Object answer, TreeService service) {
         if (answer instanceof Message message) {
-            return HexFormat.of().formatHex(message.toByteArray()) + service.codec().line(message);
+            return HexFormat.of().formatHex(message.toByteArray())
+                    + service.codec().line(message);
         }
         if (answer instanceof Stream<?> stream) {
             try (stream) {
@@ -144,21 +143,40 @@ class SameAnswersTest {
                 .build();
         Value free = random.nextBoolean()
                 ? Value.newBuilder().setNumberValue(pick(NUMBERS, random)).build()
-                : Value.newBuilder().setStructValue(Struct.newBuilder().putFields(text, Value.getDefaultInstance())).build();
+                : Value.newBuilder()
+                        .setStructValue(Struct.newBuilder().putFields(text, Value.getDefaultInstance()))
+                        .build();
         List<Object> values = List.of(
-                text, pick(NUMBERS, random), random.nextLong(), any, free, Timestamp.newBuilder().setSeconds(random.nextLong() >> random.nextInt(64)).build());
+                text,
+                pick(NUMBERS, random),
+                random.nextLong(),
+                any,
+                free,
+                Timestamp.newBuilder()
+                        .setSeconds(random.nextLong() >> random.nextInt(64))
+                        .build());
         DynamicMessage.Builder item = DynamicMessage.newBuilder(type).setField(type.findFieldByNumber(1), id);
         for (int i = 0; i < values.size(); i++) {
             FieldDescriptor field = type.findFieldByNumber(i + 2);
             if (random.nextBoolean()) {
-                item.setField(field, values.get(i) instanceof Message inner ? as(field.getMessageType(), inner) : values.get(i));
+                item.setField(
+                        field,
+                        values.get(i) instanceof Message inner ? as(field.getMessageType(), inner) : values.get(i));
             }
         }
         if (levels > 0) {
-            item.addRepeatedField(type.findFieldByName("parts"), oddItem(type, pick(TEXTS, random), levels - 1, random));
+            item.addRepeatedField(
+                    type.findFieldByName("parts"), oddItem(type, pick(TEXTS, random), levels - 1, random));
         }
-        UnknownFieldSet.Field unknown = UnknownFieldSet.Field.newBuilder().addVarint(random.nextLong()).build();
-        return item.setUnknownFields(random.nextBoolean() ? UnknownFieldSet.newBuilder().addField(99, unknown).build() : UnknownFieldSet.getDefaultInstance()).build();
+        UnknownFieldSet.Field unknown =
+                UnknownFieldSet.Field.newBuilder().addVarint(random.nextLong()).build();
+        return item.setUnknownFields(
+                        random.nextBoolean()
+                                ? UnknownFieldSet.newBuilder()
+                                        .addField(99, unknown)
+                                        .build()
+                                : UnknownFieldSet.getDefaultInstance())
+                .build();
     }
 
     private static Message as(Descriptor type, Message message) {
@@ -189,8 +207,12 @@ class SameAnswersTest {
                         new Edit.Update(path, new Patch.Assigned(List.of("text=" + pick(TEXTS, random))))),
                 random);
         Condition condition = pick(
-                List.of(new Condition.Unchanged(path), new Condition.Absent(path), new Condition.Present(path),
-                        new Condition.Tagged("/", List.of("0-0", head.tag("/", 0).toString()), random.nextBoolean())),
+                List.of(
+                        new Condition.Unchanged(path),
+                        new Condition.Absent(path),
+                        new Condition.Present(path),
+                        new Condition.Tagged(
+                                "/", List.of("0-0", head.tag("/", 0).toString()), random.nextBoolean())),
                 random);
         return switch (random.nextInt(12)) {
             case 0 -> new Write.Undo(path);
@@ -215,7 +237,9 @@ class SameAnswersTest {
                 if (id != null) {
                     TreeHead head = site.remote.head(null);
                     Write write = randomWrite(head, new Random(own * 7_919));
-                    assertThat(head.write(write, new WriteOptions(null, false, id, Choices.NONE, 0, null)).changes()).isEqualTo(FirstChanges.NONE);
+                    assertThat(head.write(write, new WriteOptions(null, false, id, Choices.NONE, 0, null))
+                                    .changes())
+                            .isEqualTo(FirstChanges.NONE);
                 }
             }
         }
@@ -232,7 +256,23 @@ class SameAnswersTest {
         site.add("a", "", "..");
         site.assign("main", "/items/a", "n=1");
 
-        Stream.of("/", "/items", "/items/a", "/items/", "/items/..", "/items/none", "/items/none/parts", "/single", "/single/parts", "/notes/0", "/notes/x", "/itmes", "/items/a/text", "items", "/items/%zz").forEach(this::assertSameReads);
+        Stream.of(
+                        "/",
+                        "/items",
+                        "/items/a",
+                        "/items/",
+                        "/items/..",
+                        "/items/none",
+                        "/items/none/parts",
+                        "/single",
+                        "/single/parts",
+                        "/notes/0",
+                        "/notes/x",
+                        "/itmes",
+                        "/items/a/text",
+                        "items",
+                        "/items/%zz")
+                .forEach(this::assertSameReads);
     }
 
     private void assertSameReads(String path) {
@@ -260,7 +300,10 @@ class SameAnswersTest {
         site.add(IntStream.range(0, 1_300).mapToObj(i -> i + "x".repeat(400)).toArray(String[]::new));
 
         assertSame("keys", service -> service.at(null).keys("/items"));
-        assertSame("page", service -> service.at(null).keys("/items", PageRequest.after("1", 50).beginningWith("2")));
+        assertSame(
+                "page",
+                service -> service.at(null)
+                        .keys("/items", PageRequest.after("1", 50).beginningWith("2")));
         assertSame("list", service -> service.at(null).list("/items", -1));
         assertSame("diff", service -> service.diff(new DiffRequest("main~1", null, null, false)));
         assertSame("commit", service -> service.changes(service.at(null).commit(), Integer.MAX_VALUE));
@@ -278,11 +321,17 @@ class SameAnswersTest {
         site.assign("main", "/items/a", "text=ours");
         WriteOptions theirs = new WriteOptions(null, true, null, Choices.of(List.of("theirs"), null), 10, null);
 
-        assertThat(same("diff", service -> service.diff(new DiffRequest("main", "lab", null, false)))).contains("ours", "\"owner\"");
-        assertThat(same("conflict", service -> service.head(null).write(new Write.Merge("lab"), COMMIT))).contains("MergeConflict");
-        assertThat(same("merge", service -> service.head(null).write(new Write.Merge("lab"), theirs))).contains("\"owner\"");
-        assertThat(same("old", service -> service.at("main").get("/items/a", 0))).contains("\"text\"");
-        assertSame("schema", service -> service.at("lab").schema().files().toByteString().hashCode());
+        assertThat(same("diff", service -> service.diff(new DiffRequest("main", "lab", null, false))))
+                .contains("ours", "\"owner\"");
+        assertThat(same("conflict", service -> service.head(null).write(new Write.Merge("lab"), COMMIT)))
+                .contains("MergeConflict");
+        assertThat(same("merge", service -> service.head(null).write(new Write.Merge("lab"), theirs)))
+                .contains("\"owner\"");
+        assertThat(same("old", service -> service.at("main").get("/items/a", 0)))
+                .contains("\"text\"");
+        assertSame(
+                "schema",
+                service -> service.at("lab").schema().files().toByteString().hashCode());
     }
 
     @Test
@@ -294,7 +343,8 @@ class SameAnswersTest {
         site.assign("lab", "/items/a", "owner=ben");
         site.assign("main", "/items/a", "any={\"@type\": \"type.googleapis.com/Other\", \"note\": \"x\"}");
 
-        assertThat(same("merge", service -> service.head(null).write(new Write.Merge("lab"), DRY_RUN))).contains("\"owner\"", "\"note\"");
+        assertThat(same("merge", service -> service.head(null).write(new Write.Merge("lab"), DRY_RUN)))
+                .contains("\"owner\"", "\"note\"");
     }
 
     @Test
@@ -304,13 +354,22 @@ class SameAnswersTest {
         Write forbidden = Write.Edits.of(new Edit.Add("/items", ServedSite.item(site.local, "forbidden"), false));
         WriteOptions expecting = new WriteOptions(null, false, ChangeId.parse("0".repeat(64)), Choices.NONE, 0, null);
         Write stale = new Write.Edits(((Write.Edits) assigning("/items/a", "n=2")).edits(), List.of(), "main~1");
-        Choices decided = new Choices(List.of(), List.of(new Choices.Decision("/items/a", "n", MergeChoice.THEIRS)), "main", true);
+        Choices decided = new Choices(
+                List.of(), List.of(new Choices.Decision("/items/a", "n", MergeChoice.THEIRS)), "main", true);
 
-        assertThat(same("check", service -> service.head(null).write(forbidden, COMMIT))).contains("RuleViolation");
-        assertThat(same("dry run", service -> service.head(null).write(forbidden, DRY_RUN))).contains("another id");
-        assertThat(same("expect", service -> service.head(null).write(assigning("/items/a", "n=2"), expecting))).contains("UnexpectedChange");
-        assertThat(same("decided", service -> service.head(null).write(stale, new WriteOptions("m", true, null, decided, 1, "/items/a")))).endsWith("\"2\"}]");
-        assertThat(same("malformed", service -> service.head(null).write(assigning("/items/a", "n"), COMMIT))).contains("RequestException");
+        assertThat(same("check", service -> service.head(null).write(forbidden, COMMIT)))
+                .contains("RuleViolation");
+        assertThat(same("dry run", service -> service.head(null).write(forbidden, DRY_RUN)))
+                .contains("another id");
+        assertThat(same("expect", service -> service.head(null).write(assigning("/items/a", "n=2"), expecting)))
+                .contains("UnexpectedChange");
+        assertThat(same(
+                        "decided",
+                        service -> service.head(null)
+                                .write(stale, new WriteOptions("m", true, null, decided, 1, "/items/a"))))
+                .endsWith("\"2\"}]");
+        assertThat(same("malformed", service -> service.head(null).write(assigning("/items/a", "n"), COMMIT)))
+                .contains("RequestException");
         assertThat(same("branch", service -> service.head("none").commit())).contains("RevisionNotFound");
     }
 
@@ -319,14 +378,20 @@ class SameAnswersTest {
         site.add("a");
         Commit first = site.remote.setRef(RefKind.TAG, "release/1", "main~1", RefCondition.NONE);
         Commit lab = site.remote.setRef(RefKind.BRANCH, "lab", null, new RefCondition(true, null));
-        site.remote.deleteRef(RefKind.BRANCH, "lab", new RefCondition(false, List.of(lab.id().toString())));
+        site.remote.deleteRef(
+                RefKind.BRANCH, "lab", new RefCondition(false, List.of(lab.id().toString())));
 
         assertThat(site.root.tags()).containsEntry("release/1", first);
         assertThat(same("deleted", TreeService::deletedBranches)).contains("lab");
-        assertThat(same("landed", service -> service.landed(lab.transactionId()))).isEqualTo("true");
+        assertThat(same("landed", service -> service.landed(lab.transactionId())))
+                .isEqualTo("true");
         assertSame("tags", service -> service.refs(RefKind.TAG));
         assertSame("first", service -> service.changes(first, 1));
-        assertThat(same("exists", service -> service.setRef(RefKind.TAG, "release/1", null, new RefCondition(true, null)))).contains("exists already");
-        assertThat(same("name", service -> service.setRef(RefKind.TAG, "", null, RefCondition.NONE))).contains("InvalidName");
+        assertThat(same(
+                        "exists",
+                        service -> service.setRef(RefKind.TAG, "release/1", null, new RefCondition(true, null))))
+                .contains("exists already");
+        assertThat(same("name", service -> service.setRef(RefKind.TAG, "", null, RefCondition.NONE)))
+                .contains("InvalidName");
     }
 }

@@ -1,36 +1,35 @@
 package io.revtree.cli.client;
 
 import com.google.protobuf.Any;
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.revtree.service.request.Choices;
-import io.revtree.ConfigRoot;
-import java.util.concurrent.CopyOnWriteArrayList;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.DescriptorValidationException;
-import com.google.protobuf.DynamicMessage;
-import io.revtree.service.request.Edit;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import java.io.IOException;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
-import java.util.List;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
-import io.revtree.service.request.Patch;
-import io.revtree.server.RevtreeServer;
-import io.revtree.service.root.RootService;
-import io.revtree.Schema;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.Timestamp;
-import io.revtree.service.TreeService;
-import java.util.function.UnaryOperator;
-import java.io.UncheckedIOException;
 import com.google.protobuf.Value;
+import io.revtree.ConfigRoot;
+import io.revtree.Schema;
+import io.revtree.server.RevtreeServer;
+import io.revtree.service.TreeService;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-
+import io.revtree.service.root.RootService;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /** A tree in memory with odd types, the service on it, and a server with a client. */
 final class ServedSite implements AutoCloseable {
@@ -42,7 +41,6 @@ final class ServedSite implements AutoCloseable {
 
     /** A schema in which a field has another name, and there is one more. */
     static final Schema RENAMED = schema("title", "field { name: 'owner' number: 20 type: TYPE_STRING }", "Extra");
-
 
     static final WriteOptions COMMIT = new WriteOptions(null, false, null, Choices.NONE, 1_000, null);
     static final WriteOptions DRY_RUN = new WriteOptions(null, true, null, Choices.NONE, Integer.MAX_VALUE, null);
@@ -61,7 +59,9 @@ final class ServedSite implements AutoCloseable {
     }
 
     ServedSite(UnaryOperator<RevtreeServer.Builder> settings) {
-        ConfigRoot.builder(store, FIRST).create(DynamicMessage.getDefaultInstance(FIRST.root())).close();
+        ConfigRoot.builder(store, FIRST)
+                .create(DynamicMessage.getDefaultInstance(FIRST.root()))
+                .close();
         root = ConfigRoot.builder(store)
                 .check((commit, out) -> {
                     if (commit.after().exists("/items/forbidden")) {
@@ -103,7 +103,9 @@ final class ServedSite implements AutoCloseable {
                     message_type { name: "%1$s" field { name: "note" number: 1 type: TYPE_STRING } }
                     """.formatted(inAny), FileDescriptorProto.class);
             FileDescriptor[] imports = {
-                Any.getDescriptor().getFile(), Value.getDescriptor().getFile(), Timestamp.getDescriptor().getFile()
+                Any.getDescriptor().getFile(),
+                Value.getDescriptor().getFile(),
+                Timestamp.getDescriptor().getFile()
             };
             return Schema.builder(FileDescriptor.buildFrom(site, imports).findMessageTypeByName("Site"))
                     .child("Site.items", "id")
@@ -126,7 +128,9 @@ final class ServedSite implements AutoCloseable {
 
     /** Adds items with nothing but their ids, in one commit. */
     void add(String... ids) {
-        Edit[] edits = Arrays.stream(ids).map(id -> new Edit.Add("/items", item(local, id), false)).toArray(Edit[]::new);
+        Edit[] edits = Arrays.stream(ids)
+                .map(id -> new Edit.Add("/items", item(local, id), false))
+                .toArray(Edit[]::new);
         var unused = local.head(null).write(Write.Edits.of(edits), COMMIT);
     }
 
@@ -140,7 +144,9 @@ final class ServedSite implements AutoCloseable {
 
     static Message item(TreeService service, String id) {
         Descriptor type = service.head(null).place("/single").type();
-        return DynamicMessage.newBuilder(type).setField(type.findFieldByName("id"), id).build();
+        return DynamicMessage.newBuilder(type)
+                .setField(type.findFieldByName("id"), id)
+                .build();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.revtree.server.resource;
 
-import java.util.function.Supplier;
-
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
@@ -31,6 +29,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes and containers of the tree: {@code /v1/tree/PATH}. */

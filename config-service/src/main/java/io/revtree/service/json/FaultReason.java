@@ -1,7 +1,5 @@
 package io.revtree.service.json;
 
-import io.revtree.TypeMismatchException;
-
 import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigException;
 import io.revtree.ContentionException;
@@ -23,6 +21,7 @@ import io.revtree.RevisionNotFoundException;
 import io.revtree.RuleViolationException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.ShiftedElementException;
+import io.revtree.TypeMismatchException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.service.request.RequestException;
