@@ -143,7 +143,7 @@ class ConcurrentWritesTest {
     void theConditionThatANodeExistsStaysTrueWhenOthersChangeIt(String method) {
         putMeanwhile(OTHERS.toBuilder().setVlan(6).build());
 
-        String type = method.equals("PUT") ? JSON : Patch.TYPE;
+        String type = method.equals("PUT") ? JSON : "application/merge-patch+json";
         assertThat(network.send(method, DEVICE, type, "{\"id\": \"olt-01\", \"vlan\": 8}", "If-Match", "*")
                         .statusCode())
                 .isEqualTo(200);

@@ -48,9 +48,9 @@ class JsonBodiesFuzzTest {
 
     private static final List<Sample> SAMPLES = List.of(
             new Sample("PUT", "/v1/tree/adapters/a", Reply.JSON, ADAPTER),
-            new Sample("PATCH", "/v1/tree/devices/olt-01", Patch.TYPE, DEVICE),
-            new Sample("PATCH", "/v1/tree/adapters/a", Patch.TYPE, FREE),
-            new Sample("PATCH", "/v1/tree/adapters/a", Patch.TYPE, ADAPTER),
+            new Sample("PATCH", "/v1/tree/devices/olt-01", "application/merge-patch+json", DEVICE),
+            new Sample("PATCH", "/v1/tree/adapters/a", "application/merge-patch+json", FREE),
+            new Sample("PATCH", "/v1/tree/adapters/a", "application/merge-patch+json", ADAPTER),
             new Sample("POST", "/v1/commits", Reply.JSON, COMMIT));
 
     /** Literals of other languages, and JSON in places where it does not belong; one on each line or between bars. */

@@ -67,6 +67,6 @@ class PageResourceTest {
     @Test
     void aBrowserReadsTheApiAsJson() {
         assertThat(get("/v1/tree/devices/none", BROWSER).headers().firstValue("Content-Type"))
-                .hasValue(Problem.TYPE);
+                .hasValue("application/problem+json");
     }
 }

@@ -42,7 +42,7 @@ class ServerLoadTest {
         List<CompletableFuture<HttpResponse<String>>> sent = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {
             HttpRequest.Builder request = network.to(DEVICE)
-                    .header("Content-Type", Patch.TYPE)
+                    .header("Content-Type", "application/merge-patch+json")
                     .method("PATCH", BodyPublishers.ofString(body.apply(i)));
             if (headers.length > 0) {
                 request.headers(headers);

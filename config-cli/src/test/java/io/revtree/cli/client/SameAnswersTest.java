@@ -93,7 +93,8 @@ class SameAnswersTest {
                     : e instanceof UnexpectedChangeException unexpected
                             ? unexpected.preview()
                             : e instanceof RuleViolationException refused ? refused.violations() : null;
-            return List.of(e.getClass().getSimpleName(), RequestException.kindOf(e), String.valueOf(e.getMessage()))
+            return List.<Object>of(
+                            e.getClass().getSimpleName(), RequestException.kindOf(e), String.valueOf(e.getMessage()))
                     + shown(more, service);
         }
     }
@@ -146,7 +147,7 @@ class SameAnswersTest {
                 : Value.newBuilder()
                         .setStructValue(Struct.newBuilder().putFields(text, Value.getDefaultInstance()))
                         .build();
-        List<Object> values = List.of(
+        List<Object> values = List.<Object>of(
                 text,
                 pick(NUMBERS, random),
                 random.nextLong(),
@@ -194,7 +195,7 @@ class SameAnswersTest {
         Message item = oddItem(type, id, 0, random);
         Message deep = oddItem(type, id, 2, random);
         Edit edit = pick(
-                List.of(
+                List.<Edit>of(
                         new Edit.Put(path, item, false),
                         new Edit.Put(path, deep, true),
                         new Edit.Put("/single", deep, true),
@@ -207,7 +208,7 @@ class SameAnswersTest {
                         new Edit.Update(path, new Patch.Assigned(List.of("text=" + pick(TEXTS, random))))),
                 random);
         Condition condition = pick(
-                List.of(
+                List.<Condition>of(
                         new Condition.Unchanged(path),
                         new Condition.Absent(path),
                         new Condition.Present(path),
