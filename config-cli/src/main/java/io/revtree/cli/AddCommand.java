@@ -4,9 +4,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.ConfigTransaction;
+import io.revtree.json.JsonSource;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Edit;
+import io.revtree.service.value.Assignments;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -26,43 +28,31 @@ final class AddCommand extends FieldsCommand {
     private String container = "";
 
     @Override
-    String path() {
-        return container;
+    Edit edit(List<String> assignments, Connection tree) {
+        Message empty = DynamicMessage.getDefaultInstance(type(tree.head()));
+        return add(Assignments.toSet(assignments, empty, tree.service().codec()).message());
     }
 
     @Override
-    Descriptor type(OpenTree tree) {
+    Edit edit(JsonSource object, String name, Connection tree) {
+        return add(tree.json().parse(object, type(tree.head()), name));
+    }
+
+    private Descriptor type(TreeState state) {
         ConfigPath path = ConfigPath.parse(container);
-        if (!path.isRoot() && PathType.of(tree, path.above().toString()).container()) {
+        if (!path.isRoot() && state.place(path.above().toString()).isContainer()) {
             throw new CommandFault(container + " is not a container; add the child to " + path.above()
                     + ", with its key among the fields");
         }
-        return super.type(tree);
+        return state.place(container).type();
     }
 
-    @Override
-    Message present(ConfigTransaction transaction, Descriptor type) {
-        return DynamicMessage.getDefaultInstance(type);
-    }
-
-    @Override
-    void apply(ConfigTransaction transaction, FieldUpdate fields) {
-        List<String> missing = fields.message().findInitializationErrors();
+    private Edit add(Message child) {
+        List<String> missing = child.findInitializationErrors();
         if (!missing.isEmpty()) {
             throw new CommandFault(container + ": the new child lacks required fields: " + String.join(", ", missing)
                     + "; give each of them a value");
         }
-        boolean before = hasEmptyKey(transaction);
-        transaction.add(container, fields.message());
-        if (!before && hasEmptyKey(transaction)) {
-            throw new CommandFault(container + ": the new child has no key; give the field that is its key a value");
-        }
-    }
-
-    /** Returns whether a child has the empty text as its key. It is the first one, as children are sorted by key. */
-    private boolean hasEmptyKey(ConfigTransaction transaction) {
-        try (Stream<String> keys = transaction.keys(container)) {
-            return keys.findFirst().filter(String::isEmpty).isPresent();
-        }
+        return new Edit.Add(container, child, true);
     }
 }

@@ -13,11 +13,15 @@ final class Author {
             description = "The author of the commit; by default REVTREE_AUTHOR, or the name of the user.")
     private @Nullable String author;
 
+    boolean isGiven() {
+        return author != null;
+    }
+
     String name(Terminal terminal) {
         if (author != null) {
             return author;
         }
-        String named = terminal.environment().get("REVTREE_AUTHOR");
-        return named != null && !named.isEmpty() ? named : UserName.current();
+        String named = terminal.variable("REVTREE_AUTHOR");
+        return named != null ? named : UserName.current();
     }
 }

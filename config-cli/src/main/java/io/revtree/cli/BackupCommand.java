@@ -27,11 +27,11 @@ final class BackupCommand extends StoreCommand {
     private String folder = "";
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         if (StoreUrls.isUrl(folder) && Files.notExists(Path.of(folder))) {
             throw usage(folder + " is the URL of a store, not a folder; use copy --to " + folder
                     + ", or write ./ before a folder of this name");
         }
-        CopyCommand.copy(urlToRead(), StoreUrls.ofFolder(folder), terminal(), out);
+        CopyCommand.copy(store().urlToRead(), StoreUrls.ofFolder(folder), terminal(), out);
     }
 }

@@ -2,8 +2,8 @@ package io.revtree.cli;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
-import io.revtree.ConfigSnapshot;
 import io.revtree.json.FieldValues;
+import io.revtree.service.TreeState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,10 +25,10 @@ final class BlameCommand extends ReadCommand {
     private String path = "";
 
     @Override
-    void read(OpenTree tree, ConfigSnapshot state, Output out) {
-        Descriptor type = state.get(path).getDescriptorForType();
+    void read(Connection tree, TreeState state, Output out) {
+        Descriptor type = state.get(path, 0).getDescriptorForType();
         Map<String, Commit> byValue = new LinkedHashMap<>();
-        state.blame(path)
+        state.blame(path, false, false)
                 .forEach((field, commit) -> byValue.merge(
                         FieldValues.valuePath(type, field),
                         commit,

@@ -1,7 +1,10 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
+import io.revtree.service.TreeService;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.value.Arguments;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "  revtree set /devices/olt-01 vlan=7 --branch rollout",
             "  revtree branch -d rollout"
         })
-final class BranchCommand extends StoreCommand {
+final class BranchCommand extends ServiceCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The name of the new branch.")
     private @Nullable String name;
@@ -49,7 +52,7 @@ final class BranchCommand extends StoreCommand {
     private boolean listsDeleted;
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         if (deleted != null && name != null) {
             throw usage("give either the name of a new branch or -d");
         }
@@ -57,34 +60,38 @@ final class BranchCommand extends StoreCommand {
             if (deleted != null || name != null) {
                 throw usage("--deleted only prints branches; leave out their names");
             }
-            try (OpenTree tree = openToRead()) {
-                tree.root().deletedBranches().forEach(branch -> out.line(line(branch, tree.root(), out.style())));
+            try (Connection tree = openToRead()) {
+                printDeleted(tree.service(), out);
             }
             return;
         }
-        try (OpenTree tree = deleted == null && name == null ? openToRead() : openToWrite("")) {
-            if (deleted != null && deleted.equals(branch())) {
+        try (Connection tree = deleted == null && name == null ? openToRead() : openToWrite()) {
+            TreeService service = tree.service();
+            if (deleted != null && deleted.equals(tree.branch())) {
                 throw new CommandFault(
                         "'" + deleted + "' is the branch that this command works on; choose another one with --branch");
             }
             if (deleted != null) {
-                tree.root().deleteBranch(deleted);
+                service.deleteRef(RefKind.BRANCH, deleted, RefCondition.NONE);
             } else if (name == null) {
-                tree.root()
-                        .branches()
+                service.refs(RefKind.BRANCH)
                         .forEach((branch, commit) -> out.line(branch + "\t" + CommitLines.line(commit, out.style())));
-            } else if (tree.root().tags().containsKey(name)) {
+            } else if (service.refs(RefKind.TAG).containsKey(name)) {
                 throw new CommandFault(
                         "'" + name + "' is a tag, and a branch cannot have the same name; choose another name");
             } else {
-                tree.root().branch(name, rev == null ? branch() : rev);
+                service.setRef(RefKind.BRANCH, name, rev == null ? tree.branch() : rev, RefCondition.NONE);
             }
         }
     }
 
-    private String line(DeletedBranch branch, ConfigRoot root, Style style) {
-        Set<String> taken = new HashSet<>(root.branches().keySet());
-        taken.addAll(root.tags().keySet());
+    private void printDeleted(TreeService service, Output out) {
+        Set<String> taken = new HashSet<>(service.refs(RefKind.BRANCH).keySet());
+        taken.addAll(service.refs(RefKind.TAG).keySet());
+        service.deletedBranches().forEach(branch -> out.line(line(branch, taken, out.style())));
+    }
+
+    private String line(DeletedBranch branch, Set<String> taken, Style style) {
         String free = branch.name();
         for (int i = 2; taken.contains(free); i++) {
             free = branch.name() + "-" + i;
@@ -93,6 +100,6 @@ final class BranchCommand extends StoreCommand {
                 "\t",
                 branch.name(),
                 CommitLines.line(branch.commit(), style),
-                nextCommand("branch " + Text.quoted(free) + " " + CommitLines.shortId(branch.commit())));
+                nextCommand("branch " + Arguments.quoted(free) + " " + CommitLines.shortId(branch.commit())));
     }
 }

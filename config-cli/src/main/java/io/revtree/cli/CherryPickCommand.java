@@ -1,11 +1,6 @@
 package io.revtree.cli;
 
-import io.revtree.Commit;
-import io.revtree.ConfigBranch;
-import io.revtree.ConfigPreview;
-import io.revtree.Conflict;
-import io.revtree.MergeChoice;
-import java.util.function.Function;
+import io.revtree.service.request.Write;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,12 +18,7 @@ final class CherryPickCommand extends MergingCommand {
     private String rev = "";
 
     @Override
-    Commit commit(ConfigBranch branch, Function<Conflict, MergeChoice> decide) {
-        return branch.cherryPick(rev, decide);
-    }
-
-    @Override
-    ConfigPreview preview(ConfigBranch branch, Function<Conflict, MergeChoice> decide) {
-        return branch.previewCherryPick(rev, decide);
+    Request prepare() {
+        return tree -> new Write.CherryPick(rev);
     }
 }

@@ -3,24 +3,19 @@ package io.revtree.cli;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.ConfigSnapshot;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
 import io.revtree.schema.ChildField;
-import io.revtree.schema.Declarations;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
-import io.revtree.schema.TreeSchema;
-import io.revtree.wire.Canonical;
-import java.util.LinkedHashMap;
+import io.revtree.service.value.SchemaPlace;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of the children in a text. The tree refuses two children with one key, but has only their messages; this class finds them in
@@ -31,39 +26,24 @@ final class ChildKeys {
     private final JsonSource text;
     private final Json json;
     private final ConfigPath path;
-    private final NodeType type;
-
-    /** The last field of the path; null for the root. */
-    private final @Nullable ChildField field;
+    private final SchemaPlace declared;
 
     /** Creates the keys of a text that is meant for a path. */
-    ChildKeys(OpenTree tree, String path, JsonSource text) {
-        ConfigSnapshot head = tree.root().head();
-        // The files have the children that were declared in code too; the descriptors of the tree may lack them.
-        Descriptor root =
-                TreeSchema.find(head.schema().files(), head.schema().root().getFullName());
-        NodeType node = TreeSchema.compile(root, Declarations.NONE).root();
-        ChildField last = null;
-        List<String> segments = head.canonicalPath(path).segments();
-        for (int i = 0; i < segments.size(); i += last.isContainer() ? 2 : 1) {
-            last = Objects.requireNonNull(node.child(segments.get(i)));
-            node = last.type();
-        }
+    ChildKeys(Connection tree, ConfigPath path, JsonSource text) {
         this.text = text;
         this.json = tree.json();
-        this.path = ConfigPath.parse(path);
-        this.type = node;
-        this.field = last;
+        this.path = path;
+        this.declared = SchemaPlace.of(tree.head().schema(), path);
     }
 
     /** Checks the node that was read from the text. */
     void checkNode(Message node) {
-        check(type, node, text.parse(), "$", path);
+        check(declared.type(), node, text.parse(), "$", path);
     }
 
-    /** Checks the children that were read from the text, and returns their keys as they stand in paths. */
-    List<String> ofContainer(List<Message> children) {
-        return keys(Objects.requireNonNull(field), children, text.parse().getAsJsonArray(), "$", path);
+    /** Checks the children that were read from the text. */
+    void checkChildren(List<Message> children) {
+        check(Objects.requireNonNull(declared.field()), children, text.parse().getAsJsonArray(), "$", path);
     }
 
     private void check(NodeType nodeType, Message node, JsonElement written, String place, ConfigPath at) {
@@ -80,21 +60,17 @@ final class ChildKeys {
             if (held instanceof Message single) {
                 check(child.type(), single, value, place + "." + member, at.field(child.name()));
             } else if (value instanceof JsonArray list) {
-                List<String> unused = keys(child, (List<?>) held, list, place + "." + member, at.field(child.name()));
+                check(child, (List<?>) held, list, place + "." + member, at.field(child.name()));
             }
         });
     }
 
-    private List<String> keys(ChildField container, List<?> children, JsonArray written, String place, ConfigPath at) {
-        Map<Key, String> places = new LinkedHashMap<>();
+    private void check(ChildField container, List<?> children, JsonArray written, String place, ConfigPath at) {
+        Map<Key, String> places = new HashMap<>();
         for (int i = 0; i < children.size(); i++) {
             Message child = (Message) children.get(i);
             String childPlace = place + "[" + i + "]";
-            Key key = container.key().isPosition()
-                    ? Key.ofPosition(i)
-                    : container
-                            .key()
-                            .keyOf(Canonical.encode(container.type().shape(), child.toByteArray()), childPlace);
+            Key key = SchemaPlace.keyOf(container, child, i, childPlace);
             ConfigPath childPath = at.with(container.key().format(key));
             String other = places.putIfAbsent(key, childPlace);
             if (other != null) {
@@ -108,7 +84,6 @@ final class ChildKeys {
             }
             check(container.type(), child, written.get(i), childPlace, childPath);
         }
-        return places.keySet().stream().map(container.key()::format).toList();
     }
 
     private String problem(ChildField container, Key key, JsonElement written, String other) {

@@ -2,27 +2,16 @@ package io.revtree.cli;
 
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * The hidden command that the scripts of {@code completion} call. It prints the possible values of the last word, one
  * per line. It prints no errors, because they would end up in the line that the user is typing.
  */
 @Command(name = CompleteCommand.NAME, hidden = true)
-final class CompleteCommand implements Runnable {
+final class CompleteCommand extends Subcommand {
 
     static final String NAME = "__complete";
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private Revtree revtree;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     @Parameters(
             arity = "1..*",
@@ -31,8 +20,7 @@ final class CompleteCommand implements Runnable {
     private List<String> arguments = List.of();
 
     @Override
-    public void run() {
-        Output out = new Output(revtree.terminal().out());
+    protected void run(Output out) {
         try {
             candidates().forEach(out::line);
             out.flush();
@@ -42,7 +30,7 @@ final class CompleteCommand implements Runnable {
     }
 
     private List<String> candidates() {
-        Completer completer = new Completer(spec.parent(), revtree.terminal().environment());
+        Completer completer = new Completer(spec().parent(), terminal());
         if (!arguments.get(0).equals("bash")) {
             return completer.complete(arguments.subList(1, arguments.size())).stream()
                     .map(Completer.Candidate::line)

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.service.request.RefKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ final class Completer {
     private static final Candidate FILES = new Candidate(":files", "");
 
     private final CommandSpec all;
-    private final Map<String, String> environment;
+    private final Terminal terminal;
 
     /** The values of options before the cursor, by their longest names. */
     private final Map<String, String> options = new HashMap<>();
@@ -43,9 +44,9 @@ final class Completer {
         }
     }
 
-    Completer(CommandSpec all, Map<String, String> environment) {
+    Completer(CommandSpec all, Terminal terminal) {
         this.all = all;
-        this.environment = environment;
+        this.terminal = terminal;
     }
 
     /**
@@ -139,17 +140,18 @@ final class Completer {
         return switch (argument.paramLabel()) {
             case "FILE", "DIR" -> List.of(FILES);
             case "COMMAND" -> commands(word);
-            case "BRANCH" -> inTree(word, tree -> tree.root().branches().keySet().stream());
-            case "TAG" -> inTree(word, tree -> tree.root().tags().keySet().stream());
+            case "BRANCH" -> inTree(word, tree -> refs(tree, RefKind.BRANCH));
+            case "TAG" -> inTree(word, tree -> refs(tree, RefKind.TAG));
             case "REV", "FROM", "TO" ->
-                inTree(
-                        word,
-                        tree -> Stream.of(tree.root().branches(), tree.root().tags())
-                                .flatMap(names -> names.keySet().stream()));
+                inTree(word, tree -> Stream.concat(refs(tree, RefKind.BRANCH), refs(tree, RefKind.TAG)));
             case "PATH", "CONTAINER", "PATTERN" -> inTree("", tree -> PathCompletion.of(tree, word).stream());
             case "SIDE[:PATH]" -> sides(word);
             default -> List.of();
         };
+    }
+
+    private static Stream<String> refs(Connection tree, RefKind kind) {
+        return tree.service().refs(kind).keySet().stream();
     }
 
     private List<Candidate> sides(String word) {
@@ -167,13 +169,10 @@ final class Completer {
     }
 
     /** Reads names from the tree that the options before the cursor select. */
-    private List<Candidate> inTree(String word, Function<OpenTree, Stream<String>> names) {
-        String url = options.getOrDefault("--store", environment.getOrDefault("REVTREE_STORE", ""));
-        if (url.isEmpty()) {
-            return List.of();
-        }
-        String reading = StoreUrls.withOption(url, "readonly", "true");
-        try (OpenTree tree = OpenTree.load(reading, options.getOrDefault("--branch", "main"), "")) {
+    private List<Candidate> inTree(String word, Function<Connection, Stream<String>> names) {
+        TreeAddress address =
+                TreeAddress.of(options.get("--store"), options.get("--server"), options.get("--token-file"), terminal);
+        try (Connection tree = address.open(options.get("--branch"), null, warning -> {})) {
             return plain(word, names.apply(tree));
         }
     }

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** The {@code completion} command, which prints the script that lets a shell complete the arguments of revtree. */
 @Command(
@@ -24,7 +23,7 @@ import picocli.CommandLine.ParentCommand;
             "  revtree completion zsh > /usr/local/share/zsh/site-functions/_revtree",
             "  revtree completion fish > ~/.config/fish/completions/revtree.fish"
         })
-final class CompletionCommand implements Runnable {
+final class CompletionCommand extends Subcommand {
 
     /** The shells for which there is a script. */
     enum Shell {
@@ -33,21 +32,15 @@ final class CompletionCommand implements Runnable {
         FISH
     }
 
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private Revtree revtree;
-
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Shell shell;
 
     @Override
-    public void run() {
+    protected void run(Output out) {
         String name = "completion." + shell.name().toLowerCase(Locale.ROOT);
         try (InputStream script = Objects.requireNonNull(getClass().getResourceAsStream(name), name)) {
-            Output out = new Output(revtree.terminal().out());
             new String(script.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(out::line);
-            out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

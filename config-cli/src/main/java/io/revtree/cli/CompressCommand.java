@@ -21,8 +21,8 @@ final class CompressCommand extends StoreCommand {
     private boolean off;
 
     @Override
-    void run(Output out) {
-        try (KvStore store = KvStores.open(urlToWrite())) {
+    protected void run(Output out) {
+        try (KvStore store = KvStores.open(store().urlToWrite())) {
             ConfigRoot.compress(store, !off);
         }
     }

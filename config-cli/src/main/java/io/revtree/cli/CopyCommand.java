@@ -4,10 +4,9 @@ import io.revtree.ConfigRoot;
 import io.revtree.CopyProgress;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** The {@code copy} command, which copies a tree with its history to another store. */
 @Command(
@@ -21,11 +20,7 @@ import picocli.CommandLine.ParentCommand;
                     + " write to the target."
         },
         footer = {"", "Example:", "  revtree copy --from rocksdb:./inventory --to redis://localhost/inventory"})
-final class CopyCommand implements Callable<Integer> {
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private Revtree revtree;
+final class CopyCommand extends Subcommand {
 
     @Option(names = "--from", required = true, paramLabel = "URL", description = "The store that holds the tree.")
     private String from = "";
@@ -33,12 +28,17 @@ final class CopyCommand implements Callable<Integer> {
     @Option(names = "--to", required = true, paramLabel = "URL", description = "The store to copy it to.")
     private String to = "";
 
+    @Option(names = "--server", hidden = true)
+    private @Nullable String server;
+
     @Override
-    public Integer call() {
-        Output out = new Output(revtree.terminal().out());
-        copy(StoreUrls.withOption(from, "readonly", "true"), StoreUrls.notFolder(to), revtree.terminal(), out);
-        out.flush();
-        return 0;
+    protected void run(Output out) {
+        if (server != null) {
+            throw usage(
+                    "copy needs the stores themselves, and does not work with --server; --from and --to take the store of a"
+                            + " server as --store https://HOST does");
+        }
+        copy(StoreUrls.withOption(from, "readonly", "true"), StoreUrls.notFolder(to), terminal(), out);
     }
 
     /** Copies a tree and prints what was copied. */

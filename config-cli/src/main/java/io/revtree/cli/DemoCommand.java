@@ -3,15 +3,10 @@ package io.revtree.cli;
 import com.google.gson.JsonParser;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** The {@code demo} command, which demonstrates the other commands on an example network. */
 @Command(
@@ -23,17 +18,9 @@ import picocli.CommandLine.Spec;
                     + " an earlier demonstration is replaced.",
             "With --page, the network is in memory, and a browser shows it with its history. The command also prints tokens of two other users."
         })
-final class DemoCommand implements Callable<Integer> {
+final class DemoCommand extends Subcommand {
 
     private static final int PORT_MAX = 65_535;
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private Revtree revtree;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     @Option(
             names = "--page",
@@ -50,28 +37,25 @@ final class DemoCommand implements Callable<Integer> {
     private @Nullable Path given;
 
     @Override
-    public Integer call() {
-        Output out = new Output(revtree.terminal().out());
+    protected void run(Output out) {
         if (page) {
             if (given != null) {
-                throw new ParameterException(spec.commandLine(), "--page writes no files; leave out " + given);
+                throw usage("--page writes no files; leave out " + given);
             }
             if (port != null && (port < 0 || port > PORT_MAX)) {
-                throw new ParameterException(spec.commandLine(), "a port is 0 to " + PORT_MAX + ", not " + port);
+                throw usage("a port is 0 to " + PORT_MAX + ", not " + port);
             }
-            new DemoPage(revtree.terminal(), out).show(port == null ? 0 : port);
-            return 0;
+            new DemoPage(terminal(), out).show(port == null ? 0 : port);
+            return;
         }
         if (port != null) {
-            throw new ParameterException(spec.commandLine(), "--port is the port of the page; add --page");
+            throw usage("--port is the port of the page; add --page");
         }
         Path folder = given == null ? Path.of("revtree-demo") : given;
         DemoFolder files = new DemoFolder(folder);
         out.line("# " + (files.prepare() ? "Created again: " : "Created: ") + folder
                 + ", with the schema, the inventory and the store of this demonstration.");
-        run(files, new DemoShell(revtree.terminal(), out, files.store()));
-        out.flush();
-        return 0;
+        run(files, new DemoShell(program(), out, files.store()));
     }
 
     private static void run(DemoFolder files, DemoShell shell) {

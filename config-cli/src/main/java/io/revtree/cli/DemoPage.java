@@ -5,9 +5,13 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
+import io.revtree.service.value.Assignments;
+import io.revtree.service.value.FieldUpdate;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.Closeable;
@@ -98,14 +102,14 @@ final class DemoPage {
     private ConfigRoot network(KvStore store) throws IOException {
         FileDescriptorSet files = compiled();
         Schema schema = Schema.builder(files, "access.Network").anyTypes(files).build();
-        Json json = new Json(schema.root(), schema.anyTypes());
+        JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
         InstantSource past = () -> Instant.now().minus(age);
         age = Duration.ofDays(40);
         ConfigRoot root = ConfigRoot.builder(store, schema)
                 .clock(past.withZone(ZoneOffset.UTC))
                 .author("Anna")
                 .message("Import the inventory")
-                .create(json.parseWhole(resource("/access/inventory.json"), schema.root(), "inventory.json"));
+                .create(json.readWhole(JsonSource.ofJson(resource("/access/inventory.json")), schema.root()));
         root.tag("as-delivered");
         set(root, json, 21, "planning", "Move to the business VLAN", DEVICE, "vlan=77", "labels.contract=business");
         set(root, json, 9, "field service", "Exchange the unit", DEVICE, "model=G4-2", "serial_number=FJRD00AA17B2");
@@ -121,10 +125,16 @@ final class DemoPage {
     }
 
     private void set(
-            ConfigBranch branch, Json json, int daysAgo, String author, String message, String path, String... fields) {
+            ConfigBranch branch,
+            JsonCodec json,
+            int daysAgo,
+            String author,
+            String message,
+            String path,
+            String... fields) {
         age = Duration.ofDays(daysAgo);
         by(branch, author, message).transactVoid(transaction -> {
-            FieldUpdate update = FieldUpdate.ofArguments(List.of(fields), transaction.get(path), false, json);
+            FieldUpdate update = Assignments.toSet(List.of(fields), transaction.get(path), json);
             transaction.update(path, update.message(), update.mask());
         });
     }

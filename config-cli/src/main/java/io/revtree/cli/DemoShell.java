@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.service.value.Arguments;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -19,17 +20,21 @@ final class DemoShell {
     private static final long PROCESS_SECONDS_MAX = 120;
     private static final int SHOWN_LINES_MAX = 16;
 
+    private final Program program;
     private final Terminal terminal;
     private final Output out;
     private final String command;
 
-    DemoShell(Terminal terminal, Output out, Path store) {
+    DemoShell(Program program, Output out, Path store) {
+        Terminal terminal = program.terminal();
         Map<String, String> environment = new HashMap<>(terminal.environment());
         environment.put("REVTREE_STORE", "rocksdb:" + store);
+        environment.put("REVTREE_SERVER", "");
+        this.program = program;
         this.terminal = terminal.with(terminal.out(), Map.copyOf(environment));
         this.out = out;
         this.command = terminal.command();
-        out.line("$ export REVTREE_STORE=" + Text.quoted("rocksdb:" + store));
+        out.line("$ export REVTREE_STORE=" + Arguments.quoted("rocksdb:" + store));
     }
 
     void say(String text) {
@@ -45,7 +50,7 @@ final class DemoShell {
     String run(String... args) {
         type(args);
         ByteArrayOutputStream results = new ByteArrayOutputStream();
-        int code = Main.run(terminal.with(results, terminal.environment()), args);
+        int code = program.run(terminal.with(results, terminal.environment()), args);
         return show(results.toString(StandardCharsets.UTF_8), code);
     }
 
@@ -78,8 +83,8 @@ final class DemoShell {
 
     private void type(String[] args) {
         out.line("");
-        out.line("$ " + Text.quoted(command) + " "
-                + Stream.of(args).map(Text::quoted).collect(Collectors.joining(" ")));
+        out.line("$ " + Arguments.quoted(command) + " "
+                + Stream.of(args).map(Arguments::quoted).collect(Collectors.joining(" ")));
         out.flush();
     }
 
@@ -97,14 +102,14 @@ final class DemoShell {
     }
 
     /** Returns the command line that starts this program again with the same JVM. */
-    private static List<String> java() {
+    private List<String> java() {
         String classPath = System.getProperty("java.class.path", "");
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> line = new ArrayList<>(List.of(java.toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         if (classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator)) {
             line.addAll(List.of("-jar", classPath));
         } else {
-            line.addAll(List.of("-cp", classPath, Main.class.getName()));
+            line.addAll(List.of("-cp", classPath, program.mainClass().getName()));
         }
         return line;
     }

@@ -1,9 +1,7 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigChange;
-import io.revtree.ConfigDiff;
-import io.revtree.ConfigPath;
-import java.util.List;
+import io.revtree.json.ChangeLines;
+import io.revtree.service.request.DiffRequest;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +16,7 @@ import picocli.CommandLine.Parameters;
                     + " and new value, where a default value may show as unset."
         },
         footer = {"", "Examples:", "  revtree diff main~1", "  revtree diff before-upgrade main /devices/olt-01"})
-final class DiffCommand extends StoreCommand {
+final class DiffCommand extends ServiceCommand {
 
     @Parameters(
             index = "0",
@@ -45,34 +43,36 @@ final class DiffCommand extends StoreCommand {
             description = "Print a JSON Patch (RFC 6902) that turns the export of FROM into that of TO.")
     private boolean jsonPatch;
 
+    private boolean hasChanges;
+
     @Override
-    boolean isPaged() {
+    protected boolean isPaged() {
         return true;
     }
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         // FROM PATH is enough, too.
         boolean isPath = path == null && to.startsWith("/");
-        String after = to.isEmpty() || isPath ? branch() : to;
         String below = isPath ? to : path == null ? "/" : path;
         if (jsonPatch && !below.equals("/")) {
             throw usage("a JSON Patch covers the whole tree; leave out PATH");
         }
-        try (OpenTree tree = openToRead()) {
-            ConfigDiff diff = tree.root().diff(from, after);
+        try (Connection tree = openToRead()) {
+            String after = to.isEmpty() || isPath ? tree.branch() : to;
+            DiffRequest request = new DiffRequest(from, after, below.equals("/") ? null : below, false);
             if (jsonPatch) {
-                out.line(diff.toJsonPatch());
+                out.line(tree.service().jsonPatch(request));
                 return;
             }
-            ConfigPath place = diff.canonicalPath(below);
-            List<ConfigChange> changes = diff.changes().stream()
-                    .filter(change -> ConfigPath.parse(change.path()).startsWith(place))
-                    .toList();
-            if (changes.isEmpty()) {
-                PathType.checkExists(tree.root().at(after), below);
+            ChangeLines lines = tree.json().changeLines(out);
+            tree.service().diff(request).changes().forEach(change -> {
+                hasChanges = true;
+                lines.print(change);
+            });
+            if (!hasChanges) {
+                ReadCommand.checkExists(tree.at(after), below);
             }
-            changes.forEach(tree.json().changeLines(out)::print);
         }
     }
 }

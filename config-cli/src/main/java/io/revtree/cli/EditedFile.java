@@ -83,6 +83,10 @@ final class EditedFile implements AutoCloseable {
         return Path.of(file + ".header");
     }
 
+    Format format() {
+        return format;
+    }
+
     EditHeader header() {
         return header;
     }

@@ -2,6 +2,7 @@ package io.revtree.cli;
 
 import io.revtree.ConfigException;
 import io.revtree.NoTreeException;
+import io.revtree.service.request.RequestException;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreException;
 import java.io.OutputStream;
@@ -40,7 +41,9 @@ final class ErrorReporter {
     private static int code(Throwable fault) {
         if (fault instanceof ParameterException
                 || fault instanceof UsageFault
-                || fault instanceof InvalidStoreUrlException) {
+                || fault instanceof InvalidStoreUrlException
+                || (fault instanceof RequestException refused
+                        && refused.reason() == RequestException.Reason.MALFORMED)) {
             return USAGE;
         }
         return fault instanceof StoreException ? STORE : REFUSED;

@@ -1,31 +1,29 @@
 package io.revtree.cli;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import com.google.protobuf.Message;
+import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
-import io.revtree.Committed;
 import io.revtree.ConfigChange;
-import io.revtree.ConfigEvent;
-import io.revtree.ConfigSnapshot;
 import io.revtree.FoundNode;
-import io.revtree.Resync;
-import io.revtree.Skipped;
-import io.revtree.json.FieldValues;
+import io.revtree.service.TreeState;
+import io.revtree.service.WatchEvent;
+import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.Search;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Prints events as lines of JSON, one for each change, up to a maximum. Not thread-safe. */
 final class EventLines {
 
     private final String pattern;
-    private final Json json;
+    private final TreeJson json;
     private final Output out;
     private long left;
 
-    EventLines(String pattern, Json json, Output out, long max) {
+    EventLines(String pattern, TreeJson json, Output out, long max) {
         this.pattern = pattern;
         this.json = json;
         this.out = out;
@@ -33,74 +31,67 @@ final class EventLines {
     }
 
     /** Prints an event, and returns whether more lines can follow. */
-    boolean print(ConfigEvent event) {
-        if (event instanceof Committed committed) {
-            changes(committed.commit(), null, committed.changes());
-        } else if (event instanceof Skipped skipped) {
-            changes(skipped.to(), skipped.from(), skipped.changes());
-        } else if (event instanceof Resync resync) {
-            state(resync.snapshot());
+    boolean print(WatchEvent event) {
+        if (event instanceof WatchEvent.Changed changed) {
+            changes(changed);
+        } else {
+            state(((WatchEvent.Replaced) event).state());
         }
         out.flush();
         return left > 0;
     }
 
-    private void changes(Commit commit, @Nullable Commit from, List<ConfigChange> changes) {
-        for (ConfigChange change : changes) {
-            JsonObject line = of(commit);
-            if (from != null) {
-                line.addProperty("skipped_from", from.id().toString());
-            }
-            line.addProperty("path", change.path());
-            line.addProperty("kind", change.kind().name());
-            add(line, "before", change.before());
-            add(line, "after", change.after());
-            JsonArray fields = new JsonArray();
-            FieldValues.valuePaths(change).forEach(fields::add);
-            line.add("fields", fields);
-            print(line);
+    private void changes(WatchEvent.Changed event) {
+        Commit from = event.skippedFrom();
+        for (ConfigChange change : event.changes()) {
+            print(event.commit(), line -> {
+                if (from != null) {
+                    line.name("skipped_from").value(from.id().toString());
+                }
+                json.changeMembers(line, change, TreeJson.FieldNames.JSON);
+            });
         }
     }
 
-    private void state(ConfigSnapshot snapshot) {
-        try (Stream<FoundNode> found = snapshot.find(pattern)) {
+    private void state(TreeState state) {
+        try (Stream<FoundNode> found = state.find(new Search(pattern, List.of(), null))) {
             for (Iterator<FoundNode> nodes = found.iterator(); left > 0 && nodes.hasNext(); ) {
                 FoundNode node = nodes.next();
-                JsonObject line = of(snapshot.commit());
-                line.addProperty("path", node.path());
-                line.addProperty("kind", "STATE");
-                add(line, "after", node.message());
-                print(line);
+                print(state.commit(), line -> {
+                    line.name("path").value(node.path()).name("kind").value("STATE");
+                    json.member(line, "after", node.message());
+                });
             }
         }
-        JsonObject end = of(snapshot.commit());
-        end.addProperty("kind", "RESYNC");
-        print(end);
+        print(state.commit(), line -> line.name("kind").value("RESYNC"));
     }
 
-    private JsonObject of(Commit commit) {
-        JsonObject line = new JsonObject();
-        line.addProperty("commit", commit.id().toString());
-        line.addProperty("time", commit.time().toString());
-        String age = out.style().age(commit.time());
-        if (age != null) {
-            line.addProperty("age", age);
-        }
-        line.addProperty("author", commit.author());
-        line.addProperty("message", commit.message());
-        return line;
+    /** Writer of the members of a line that follow those of its commit. */
+    private interface Members {
+        void write(JsonWriter line) throws IOException;
     }
 
-    private void add(JsonObject line, String name, @Nullable Message message) {
-        if (message != null) {
-            line.add(name, json.element(message));
+    private void print(Commit commit, Members members) {
+        if (left == 0) {
+            return;
         }
-    }
-
-    private void print(JsonObject line) {
-        if (left > 0) {
-            left--;
-            out.line(line.toString());
+        left--;
+        StringWriter text = new StringWriter();
+        try (JsonWriter line = new JsonWriter(text)) {
+            line.beginObject();
+            line.name("commit").value(commit.id().toString());
+            line.name("time").value(commit.time().toString());
+            String age = out.style().age(commit.time());
+            if (age != null) {
+                line.name("age").value(age);
+            }
+            line.name("author").value(commit.author());
+            line.name("message").value(commit.message());
+            members.write(line);
+            line.endObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+        out.line(text.toString());
     }
 }

@@ -1,6 +1,6 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigSnapshot;
+import io.revtree.service.TreeState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +31,7 @@ final class ExportCommand extends ReadCommand {
     private Format format = Format.JSON;
 
     @Override
-    void read(OpenTree tree, ConfigSnapshot state, Output out) {
-        out.line(tree.json().whole(state.getDeep(path), format));
+    void read(Connection tree, TreeState state, Output out) {
+        out.line(tree.json().whole(state.get(path, -1), format));
     }
 }

@@ -1,9 +1,8 @@
 package io.revtree.cli;
 
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Message;
-import io.revtree.ConfigTransaction;
 import io.revtree.json.JsonSource;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Write;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -42,51 +41,33 @@ abstract class FieldsCommand extends WriteCommand {
     private Format format = Format.JSON;
 
     @Override
-    final Edit prepare() {
+    final Request prepare() {
         int sources = (arguments.isEmpty() ? 0 : 1) + (json == null ? 0 : 1) + (yaml == null ? 0 : 1);
         if (sources > 1) {
             throw usage("give either FIELD=VALUE, --json or --yaml");
         }
         if (!arguments.isEmpty()) {
-            return (tree, transaction) -> {
-                Message present = present(transaction, type(tree));
-                FieldUpdate fields = FieldUpdate.ofArguments(arguments, present, true, tree.json());
-                noteTextNull(fields, tree.json());
-                apply(transaction, fields);
-            };
+            return tree -> Write.Edits.of(edit(arguments, tree));
         }
         if (json != null) {
-            return edit(Format.JSON.source(json), "--json");
+            return request(Format.JSON.source(json), "--json");
         }
         return yaml != null
-                ? edit(Format.YAML.source(yaml), "--yaml")
-                : edit(format.source(TextInput.read("-", terminal().in())), "stdin");
+                ? request(Format.YAML.source(yaml), "--yaml")
+                : request(format.source(TextInput.read("-", terminal().in())), "stdin");
     }
 
-    /** Tells users who want to clear a text field with null that they have not. */
-    private void noteTextNull(FieldUpdate fields, Json json) {
-        for (int i = 0; i < arguments.size(); i++) {
-            String field = fields.mask().getPaths(i);
-            if (arguments.get(i).endsWith("=null")
-                    && json.value(fields.message(), field).equals("\"null\"")) {
-                note(field + " gets the text \"null\"; to empty it, write " + field + "=");
-            }
-        }
+    private Request request(JsonSource object, String name) {
+        return tree -> Write.Edits.of(edit(object, name, tree));
     }
 
-    private Edit edit(JsonSource text, String name) {
-        return (tree, transaction) -> apply(transaction, FieldUpdate.ofObject(text, type(tree), tree.json(), name));
-    }
+    /** Returns the edit for arguments of the form {@code FIELD=VALUE}. */
+    abstract Edit edit(List<String> assignments, Connection tree);
 
-    /** Returns the type of the node that the fields are for. */
-    Descriptor type(OpenTree tree) {
-        return PathType.of(tree, path()).type();
-    }
-
-    abstract String path();
-
-    /** Returns the node as it is before the command. */
-    abstract Message present(ConfigTransaction transaction, Descriptor type);
-
-    abstract void apply(ConfigTransaction transaction, FieldUpdate fields);
+    /**
+     * Returns the edit for an object with the fields.
+     *
+     * @param name the name of the source, for error messages
+     */
+    abstract Edit edit(JsonSource object, String name, Connection tree);
 }

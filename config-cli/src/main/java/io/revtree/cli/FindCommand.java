@@ -1,11 +1,10 @@
 package io.revtree.cli;
 
-import com.google.protobuf.Message;
-import io.revtree.ConfigSnapshot;
 import io.revtree.FoundNode;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Search;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -36,32 +35,10 @@ final class FindCommand extends ReadCommand {
             description = "A field and its value, written as for set; the value null finds nodes without the field.")
     private List<String> arguments = List.of();
 
-    private boolean isFieldKnown;
-    private @Nullable CommandFault unknownField;
-
     @Override
-    void read(OpenTree tree, ConfigSnapshot state, Output out) {
-        state.checkPattern(pattern);
-        try (Stream<FoundNode> nodes = state.find(pattern)) {
-            nodes.filter(node -> matches(node.message(), tree.json()))
-                    .forEach(node -> out.line(node.path() + "\t" + tree.json().line(node.message())));
+    void read(Connection tree, TreeState state, Output out) {
+        try (Stream<FoundNode> nodes = state.find(new Search(pattern, arguments, null))) {
+            nodes.forEach(node -> out.line(node.path() + "\t" + tree.json().line(node.message())));
         }
-        if (unknownField != null && !isFieldKnown) {
-            throw unknownField;
-        }
-    }
-
-    /** Returns whether a node would stay as it is if it got the values. */
-    private boolean matches(Message node, Json json) {
-        FieldUpdate wanted;
-        try {
-            wanted = FieldUpdate.ofArguments(arguments, node, false, json);
-            isFieldKnown = true;
-        } catch (CommandFault e) {
-            unknownField = e; // Nodes of other types may have the field.
-            return false;
-        }
-        return wanted.mask().getPathsList().stream()
-                .allMatch(field -> json.value(node, field).equals(json.value(wanted.message(), field)));
     }
 }

@@ -29,11 +29,11 @@ final class GcCommand extends StoreCommand {
     private @Nullable Long rate;
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         if (rate != null && rate < 1) {
             throw usage("--rate must be at least 1, not " + rate);
         }
-        try (OpenTree tree = dryRun ? openToRead() : openToWrite("")) {
+        try (OpenTree tree = open(dryRun)) {
             Collected collected = tree.root()
                     .collectGarbage(CollectOptions.standard()
                             .withDryRun(dryRun)

@@ -1,8 +1,7 @@
 package io.revtree.cli;
 
 import com.google.protobuf.Message;
-import io.revtree.ConfigPath;
-import io.revtree.ConfigSnapshot;
+import io.revtree.service.TreeState;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -41,24 +40,18 @@ final class GetCommand extends ReadCommand {
     }
 
     @Override
-    void read(OpenTree tree, ConfigSnapshot state, Output out) {
+    void read(Connection tree, TreeState state, Output out) {
         if (depth.levels < 0) {
             throw usage("--depth must be 0 or more, not " + depth.levels);
         }
         int levels = depth.deep ? -1 : depth.levels;
-        if (!PathType.of(state, path).container()) {
-            out.line(tree.json().pretty(state.get(path, levels), format));
+        Json json = tree.json();
+        if (!state.place(path).isContainer()) {
+            out.line(json.pretty(state.get(path, levels), format));
             return;
         }
-        try (Stream<String> keys = state.keys(path)) {
-            ConfigPath container = ConfigPath.parse(path);
-            keys.forEach(key -> {
-                Message child = state.get(container.with(key).toString(), levels);
-                out.line(
-                        format == Format.YAML
-                                ? tree.json().yamlElement(child)
-                                : tree.json().line(child));
-            });
+        try (Stream<Message> children = state.list(path, levels)) {
+            children.forEach(child -> out.line(format == Format.YAML ? json.yamlElement(child) : json.line(child)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.service.request.Choices;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  revtree import network.yaml -m 'first inventory'",
             "  revtree import olt.json /devices/olt-01"
         })
-final class ImportCommand extends WriteCommand {
+final class ImportCommand extends CommitCommand {
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The JSON or YAML file, or - for stdin.")
     private String file = "";
@@ -42,7 +43,7 @@ final class ImportCommand extends WriteCommand {
     private @Nullable Format format;
 
     @Override
-    Edit prepare() {
+    protected void run(Output out) {
         if (path != null && atPath != null) {
             throw usage("give the path once, behind FILE or with --at-path");
         }
@@ -50,6 +51,9 @@ final class ImportCommand extends WriteCommand {
         Format syntax = format == null ? Format.ofFile(file) : format;
         SubtreeText text = new SubtreeText(
                 syntax.source(TextInput.read(file, terminal().in())), file.equals("-") ? "stdin" : file);
-        return (tree, transaction) -> text.put(place, tree, transaction);
+        try (Connection tree = open()) {
+            String base = tree.head().commit().id().toString();
+            commit(tree, out, () -> text.put(place, base, tree, options(typed(), Choices.NONE, false)));
+        }
     }
 }

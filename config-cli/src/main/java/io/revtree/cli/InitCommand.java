@@ -74,9 +74,9 @@ final class InitCommand extends StoreCommand {
     private Author author = new Author();
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
-        String url = url();
+        String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
         FileDescriptorSet set = new SchemaFiles(protoc).read(files, includes);
         Schema.Builder builder = Schema.builder(set, root).anyTypes(set);

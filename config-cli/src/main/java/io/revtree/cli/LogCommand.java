@@ -1,7 +1,7 @@
 package io.revtree.cli;
 
 import io.revtree.Commit;
-import io.revtree.ConfigSnapshot;
+import io.revtree.service.TreeState;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,14 +30,14 @@ final class LogCommand extends ReadCommand {
     private boolean whole;
 
     @Override
-    void read(OpenTree tree, ConfigSnapshot state, Output out) {
+    void read(Connection tree, TreeState state, Output out) {
         if (limit != null && limit < 0) {
             throw usage("-n must be 0 or more, not " + limit);
         }
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
         long next = -1; // expected sequence number if no commit was pruned; unknown for a path
-        try (Stream<Commit> commits = path == null ? state.log() : state.log(path)) {
+        try (Stream<Commit> commits = state.log(path)) {
             for (Commit commit : (Iterable<Commit>) commits.limit(most)::iterator) {
                 pruned(next - commit.sequence(), out);
                 out.line(whole ? CommitLines.longLine(commit, out.style()) : CommitLines.line(commit, out.style()));
@@ -46,7 +46,7 @@ final class LogCommand extends ReadCommand {
             }
         }
         if (path != null && printed == 0) {
-            PathType.checkExists(state, path);
+            checkExists(state, path);
         }
         if (printed < most) {
             pruned(next + 1, out);

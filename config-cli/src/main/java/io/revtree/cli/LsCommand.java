@@ -1,6 +1,7 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigSnapshot;
+import io.revtree.service.ChildSummary;
+import io.revtree.service.TreeState;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,17 +24,29 @@ final class LsCommand extends ReadCommand {
     private boolean count;
 
     @Override
-    void read(OpenTree tree, ConfigSnapshot state, Output out) {
-        if (count && PathType.of(state, path).container()) {
+    void read(Connection tree, TreeState state, Output out) {
+        if (count && state.place(path).isContainer()) {
             out.line(Long.toString(state.count(path)));
             return;
         }
-        try (Stream<String> names = ChildNames.of(state, path)) {
+        try (Stream<String> names = names(state, path)) {
             if (count) {
                 out.line(Long.toString(names.count()));
             } else {
                 names.forEach(out::line);
             }
         }
+    }
+
+    /**
+     * Returns the segments that can follow a path. Of a node, these are all containers and single children, also unset ones,
+     * since those can be read and set. The stream must be closed.
+     */
+    static Stream<String> names(TreeState state, String path) {
+        if (state.place(path).isContainer()) {
+            return state.keys(path);
+        }
+        checkExists(state, path);
+        return state.children(path).stream().map(ChildSummary::name);
     }
 }

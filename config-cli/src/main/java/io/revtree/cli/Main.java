@@ -15,7 +15,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * The entry point of the {@code revtree} program. The exit code is 0 for success, 1 if something was refused or not
- * found, 2 for wrong usage, and 3 if the store cannot be used. Only results go to stdout. An error is one line on
+ * found, 2 for wrong usage, and 3 if the store or the server cannot be used. Only results go to stdout. An error is one line on
  * stderr.
  */
 public final class Main {

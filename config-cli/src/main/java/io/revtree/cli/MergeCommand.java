@@ -1,11 +1,6 @@
 package io.revtree.cli;
 
-import io.revtree.Commit;
-import io.revtree.ConfigBranch;
-import io.revtree.ConfigPreview;
-import io.revtree.Conflict;
-import io.revtree.MergeChoice;
-import java.util.function.Function;
+import io.revtree.service.request.Write;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,12 +26,7 @@ final class MergeCommand extends MergingCommand {
     private String rev = "";
 
     @Override
-    Commit commit(ConfigBranch branch, Function<Conflict, MergeChoice> decide) {
-        return branch.merge(rev, decide);
-    }
-
-    @Override
-    ConfigPreview preview(ConfigBranch branch, Function<Conflict, MergeChoice> decide) {
-        return branch.previewMerge(rev, decide);
+    Request prepare() {
+        return tree -> new Write.Merge(rev);
     }
 }

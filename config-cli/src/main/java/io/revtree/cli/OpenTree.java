@@ -2,20 +2,20 @@ package io.revtree.cli;
 
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
+import io.revtree.service.TreeService;
+import io.revtree.service.root.RootService;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 
-/** A tree that is open for the duration of one command. Each state has the schema that is stored with it. */
+/** A store and its tree, open in this process for the duration of one command. */
 final class OpenTree implements AutoCloseable {
 
     private final KvStore store;
     private final ConfigRoot root;
-    private final Json json;
 
     private OpenTree(KvStore store, ConfigRoot root) {
         this.store = store;
         this.root = root;
-        this.json = new Json(root);
     }
 
     /**
@@ -24,12 +24,8 @@ final class OpenTree implements AutoCloseable {
      * @param url the URL of the store
      * @param branch the branch to work on
      * @param author the author of commits
+     * @param observer the observer of the tree
      */
-    static OpenTree load(String url, String branch, String author) {
-        return load(url, branch, author, new ConfigObserver() {});
-    }
-
-    /** Opens a tree as {@link #load(String, String, String)} does, with an observer for problems in the background. */
     static OpenTree load(String url, String branch, String author, ConfigObserver observer) {
         KvStore store = KvStores.open(url);
         try {
@@ -54,8 +50,9 @@ final class OpenTree implements AutoCloseable {
         return root;
     }
 
-    Json json() {
-        return json;
+    /** Returns the service on the tree, whose commits have the author that it was opened with. */
+    TreeService service() {
+        return new RootService(root, false);
     }
 
     @Override

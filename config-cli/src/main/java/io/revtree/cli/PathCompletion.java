@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigSnapshot;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +15,7 @@ final class PathCompletion {
      * Returns the paths with one segment completed. If there is only one, the paths below it follow, so that the shell
      * adds no space behind a path that can go on.
      */
-    static List<String> of(OpenTree tree, String typed) {
+    static List<String> of(Connection tree, String typed) {
         String path = typed.isEmpty() ? "/" : typed;
         int slash = path.lastIndexOf('/');
         List<String> found = below(tree, path.substring(0, slash), path.substring(slash + 1));
@@ -27,9 +26,8 @@ final class PathCompletion {
                 .toList();
     }
 
-    private static List<String> below(OpenTree tree, String parent, String begin) {
-        ConfigSnapshot state = tree.root().head();
-        try (Stream<String> names = ChildNames.of(state, parent.isEmpty() ? "/" : parent)) {
+    private static List<String> below(Connection tree, String parent, String begin) {
+        try (Stream<String> names = LsCommand.names(tree.head(), parent.isEmpty() ? "/" : parent)) {
             List<String> matching = names.filter(name -> name.startsWith(begin)).toList();
             return shortened(matching).stream().map(name -> parent + "/" + name).toList();
         }

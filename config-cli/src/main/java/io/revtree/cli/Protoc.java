@@ -197,7 +197,7 @@ final class Protoc {
                     : named;
         }
         String platform = platform(System.getProperty("os.name", ""), System.getProperty("os.arch", ""));
-        try (InputStream carried = Protoc.class.getResourceAsStream("protoc/" + platform + ".exe")) {
+        try (InputStream carried = Protoc.class.getResourceAsStream("/io/revtree/cli/protoc/" + platform + ".exe")) {
             if (carried != null) {
                 Path file = work.resolve("protoc.exe");
                 Files.copy(carried, file);

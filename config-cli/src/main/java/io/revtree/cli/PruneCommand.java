@@ -72,9 +72,9 @@ final class PruneCommand extends StoreCommand {
     private boolean dryRun;
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         Retention retention = retention();
-        try (OpenTree tree = dryRun ? openToRead() : openToWrite("")) {
+        try (OpenTree tree = open(dryRun)) {
             checkKept(tree.root().branches().keySet());
             ProgressPrinter<PruneProgress> progressPrinter = new ProgressPrinter<>(
                     terminal(),

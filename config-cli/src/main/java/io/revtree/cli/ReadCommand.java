@@ -1,11 +1,12 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigSnapshot;
+import com.google.protobuf.Message;
+import io.revtree.service.TreeState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that reads one state of the tree. */
-abstract class ReadCommand extends StoreCommand {
+abstract class ReadCommand extends ServiceCommand {
 
     @Option(
             names = "--at",
@@ -14,16 +15,23 @@ abstract class ReadCommand extends StoreCommand {
     private @Nullable String at;
 
     @Override
-    boolean isPaged() {
+    protected boolean isPaged() {
         return true;
     }
 
     @Override
-    final void run(Output out) {
-        try (OpenTree tree = openToRead()) {
-            read(tree, at == null ? tree.root().head() : tree.root().at(at), out);
+    protected final void run(Output out) {
+        try (Connection tree = openToRead()) {
+            read(tree, tree.at(at), out);
         }
     }
 
-    abstract void read(OpenTree tree, ConfigSnapshot state, Output out);
+    abstract void read(Connection tree, TreeState state, Output out);
+
+    /** Throws NodeNotFoundException if a state has no node at a path. Containers always exist. */
+    static void checkExists(TreeState state, String path) {
+        if (!state.place(path).isContainer()) {
+            Message unused = state.get(path, 0);
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.service.request.Write;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,7 +18,7 @@ final class RestoreCommand extends WriteCommand {
     private String rev = "";
 
     @Override
-    Edit prepare() {
-        return (tree, transaction) -> transaction.restore(path, rev);
+    Request prepare() {
+        return tree -> new Write.Restore(path, rev, null);
     }
 }

@@ -26,15 +26,17 @@ import picocli.CommandLine.Spec;
             "In a key, write %% / , and control characters as %%25 %%2F %%2C and so on.",
             "REV is a branch, a tag, a commit id or its first 6 or more digits, or main~3.",
             "",
-            "Exit codes: 0 done, 1 refused, not found or damaged, 2 wrong usage, 3 the store cannot be used,",
-            "130 ended by Ctrl-C.",
+            "Exit codes: 0 done, 1 refused, not found or damaged, 2 wrong usage, 3 the store or the server cannot",
+            "be used, 130 ended by Ctrl-C.",
             "",
             "Environment:",
-            "  REVTREE_STORE    the URL of the store, if there is no --store",
+            "  REVTREE_STORE    the URL of the store, if there is no --store or --server",
+            "  REVTREE_SERVER   the URL of a server, if there is no --store or --server",
+            "  REVTREE_TOKEN    your token for the server, if there is no --token-file",
             "  REVTREE_AUTHOR   the author of commits, if there is no --author",
             "  REVTREE_PROTOC   the protobuf compiler that init and schema use"
         })
-final class Revtree implements Runnable {
+final class Revtree implements Program, Runnable {
 
     /** The subcommands by name, in the order in which the help lists them. */
     private static final Map<String, Class<?>> COMMANDS = new LinkedHashMap<>();
@@ -134,13 +136,24 @@ final class Revtree implements Runnable {
         return Arrays.stream(args).limit(1).toList();
     }
 
-    Terminal terminal() {
+    @Override
+    public Terminal terminal() {
         return terminal;
     }
 
-    /** Returns the style for the results of the command. */
-    Style style() {
+    @Override
+    public Style style() {
         return Style.of(terminal, coloring);
+    }
+
+    @Override
+    public Class<?> mainClass() {
+        return Main.class;
+    }
+
+    @Override
+    public int run(Terminal other, String... args) {
+        return Main.run(other, args);
     }
 
     @Override

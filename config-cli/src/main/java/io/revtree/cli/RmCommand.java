@@ -1,9 +1,8 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigPath;
-import io.revtree.ConfigTransaction;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Write;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,19 +24,11 @@ final class RmCommand extends WriteCommand {
     private boolean all;
 
     @Override
-    Edit prepare() {
-        return (tree, transaction) -> paths.forEach(all ? path -> clear(path, transaction) : transaction::remove);
+    Request prepare() {
+        return tree -> new Write.Edits(paths.stream().map(this::edit).toList(), List.of(), null);
     }
 
-    private static void clear(String container, ConfigTransaction transaction) {
-        List<String> keys;
-        try (Stream<String> found = transaction.keys(container)) {
-            keys = found.toList();
-        }
-        ConfigPath path = ConfigPath.parse(container);
-        // Backwards, because removing a child without a key moves those behind it.
-        for (int i = keys.size() - 1; i >= 0; i--) {
-            transaction.remove(path.with(keys.get(i)).toString());
-        }
+    private Edit edit(String path) {
+        return all ? new Edit.PutChildren(path, List.of()) : new Edit.Remove(path);
     }
 }

@@ -1,11 +1,15 @@
 package io.revtree.cli;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import io.revtree.Commit;
-import io.revtree.CommitId;
+import io.revtree.ChangeId;
+import io.revtree.CommitOptions;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
+import io.revtree.PreparedCommit;
 import io.revtree.Schema;
+import io.revtree.UnexpectedChangeException;
 import io.revtree.schema.ChildRoutes;
 import io.revtree.schema.SchemaText;
 import io.revtree.store.KvStore;
@@ -16,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  revtree schema --schema network.proto --dry-run",
             "  revtree schema --schema network.proto -m 'add the serial number'"
         })
-final class SchemaCommand extends StoreCommand {
+final class SchemaCommand extends ServiceCommand {
 
     @Parameters(
             arity = "0..*",
@@ -89,7 +94,7 @@ final class SchemaCommand extends StoreCommand {
             description = "Where .proto files import from; by default the folder of each.")
     private List<Path> includes = List.of();
 
-    @Option(names = "--dry-run", description = "Only print what the newer version changes.")
+    @Option(names = "--dry-run", description = "Only print what the newer version changes, and the id of that change.")
     private boolean dryRun;
 
     @Option(
@@ -99,32 +104,37 @@ final class SchemaCommand extends StoreCommand {
     private String message = "schema";
 
     @Mixin
+    private ExpectOption expect = new ExpectOption();
+
+    @Mixin
     private Author author = new Author();
 
     @Override
-    boolean isPaged() {
+    protected boolean isPaged() {
         return files.isEmpty();
     }
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
-        if (files.isEmpty() ? dryRun || !includes.isEmpty() || !children.isEmpty() : prints) {
-            throw usage("--schema takes a newer version, with --child, --include and --dry-run;"
+        if (files.isEmpty() ? dryRun || expect.id() != null || !includes.isEmpty() || !children.isEmpty() : prints) {
+            throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
                     + " without it the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
         }
         if (folder == null ? withService : !names.isEmpty() || output != null) {
             throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
         }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
-        Schema stored;
-        try (OpenTree tree = openToRead()) {
-            stored = tree.root().head().schema();
-        }
         if (files.isEmpty()) {
-            print(stored, out);
+            print(stored(), out);
         } else {
-            upgrade(stored, declared, out);
+            upgrade(storeFor("schema --schema"), declared, out);
+        }
+    }
+
+    private Schema stored() {
+        try (Connection tree = openToRead()) {
+            return tree.head().schema();
         }
     }
 
@@ -171,7 +181,8 @@ final class SchemaCommand extends StoreCommand {
         }
     }
 
-    private void upgrade(Schema stored, List<ChildDeclaration> declared, Output out) {
+    private void upgrade(StoreAddress address, List<ChildDeclaration> declared, Output out) {
+        Schema stored = stored();
         FileDescriptorSet set = schemaFiles().read(files, includes, stored.files());
         Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
@@ -179,24 +190,35 @@ final class SchemaCommand extends StoreCommand {
         Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
         newer.checkReplaces(stored);
-        List<String> changes = stored.changesTo(newer);
-        changes.forEach(out::line);
-        if (dryRun) {
-            return;
-        }
-        try (KvStore store = KvStores.open(urlToWrite());
+        stored.changesTo(newer).forEach(out::line);
+        try (KvStore store = KvStores.open(dryRun ? address.urlToRead() : address.urlToWrite());
                 ConfigRoot root = ConfigRoot.builder(store, newer)
-                        .branch(branch())
+                        .branch(Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN))
                         .author(author.name(terminal()))
                         .load()) {
-            CommitId before = root.head().commit().id();
-            Commit commit = root.upgradeSchema(message);
-            if (commit.id().equals(before)) {
-                note("nothing changed");
-            } else {
-                landed("commit " + commit.id() + " was made");
-                out.line(commit.id().toString());
-            }
+            ChangeId expected = expect.id();
+            ConfigBranch branch =
+                    expected == null ? root : root.with(CommitOptions.standard().expect(expected));
+            end(branch.prepareUpgradeSchema(message), out);
+        } catch (UnexpectedChangeException e) {
+            out.flush();
+            ExpectOption.tell(e.preview().changeId(), terminal());
+            throw e;
+        }
+    }
+
+    private void end(PreparedCommit upgrade, Output out) {
+        if (dryRun) {
+            out.flush();
+            ExpectOption.tell(upgrade.preview().changeId(), terminal());
+            return;
+        }
+        CommitOutcome outcome = upgrade.submit();
+        if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
+            note("nothing changed");
+        } else {
+            landed("commit " + outcome.commit().id() + " was made");
+            out.line(outcome.commit().id().toString());
         }
     }
 }

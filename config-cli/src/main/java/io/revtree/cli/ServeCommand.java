@@ -124,13 +124,13 @@ final class ServeCommand extends StoreCommand {
     private Author author = new Author();
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         String name = author.name(terminal());
         Duration age = retention == null ? null : age(retention);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 JvmGcMetrics pauses = new JvmGcMetrics();
-                OpenTree tree = openToWrite(name, new RevtreeMetrics(registry))) {
+                OpenTree tree = OpenTree.load(store().urlToWrite(), branch(), name, new RevtreeMetrics(registry))) {
             List.<MeterBinder>of(pauses, new JvmMemoryMetrics(), new ProcessorMetrics(), new UptimeMetrics())
                     .forEach(metrics -> metrics.bindTo(registry));
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())

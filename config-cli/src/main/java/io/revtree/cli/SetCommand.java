@@ -1,9 +1,15 @@
 package io.revtree.cli;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.protobuf.UnknownFieldSet;
-import io.revtree.ConfigTransaction;
+import io.revtree.json.JsonSource;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.value.Assignments;
+import io.revtree.service.value.FieldUpdate;
+import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,23 +29,30 @@ final class SetCommand extends FieldsCommand {
     private String path = "";
 
     @Override
-    String path() {
-        return path;
+    Edit edit(List<String> assignments, Connection tree) {
+        assignments.stream().filter(each -> each.endsWith("=null")).forEach(each -> noteTextNull(each, tree));
+        return new Edit.Update(path, new Patch.Assigned(assignments));
     }
 
     @Override
-    Message present(ConfigTransaction transaction, Descriptor type) {
-        return transaction.get(path);
+    Edit edit(JsonSource object, String name, Connection tree) {
+        Descriptor type = tree.head().place(path).type();
+        Message values = tree.json().parse(object, type, name);
+        List<String> names = object.parse().getAsJsonObject().keySet().stream()
+                .map(member -> tree.json().field(type, member))
+                .filter(Objects::nonNull)
+                .map(FieldDescriptor::getName)
+                .toList();
+        return new Edit.Update(path, new Patch.Fields(values, names));
     }
 
-    @Override
-    void apply(ConfigTransaction transaction, FieldUpdate fields) {
-        transaction.update(path, fields.message(), fields.mask());
-        UnknownFieldSet unknown = fields.message().getUnknownFields();
-        if (!unknown.asMap().isEmpty()) {
-            // A field mask cannot name fields that the schema does not have.
-            Message node = transaction.get(path);
-            transaction.update(path, node.toBuilder().setUnknownFields(unknown).buildPartial());
+    /** Tells users who want to clear a text field with null that they have not. */
+    private void noteTextNull(String assignment, Connection tree) {
+        FieldUpdate update = Assignments.toSet(
+                List.of(assignment), tree.head().get(path, 0), tree.service().codec());
+        String field = update.mask().getPaths(0);
+        if (tree.json().value(update.message(), field).equals("\"null\"")) {
+            note(field + " gets the text \"null\"; to empty it, write " + field + "=");
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.revtree.cli;
 
 import io.revtree.Commit;
-import io.revtree.PrunedRevisionException;
-import io.revtree.json.ChangeLines;
+import io.revtree.service.FirstChanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,7 +13,7 @@ import picocli.CommandLine.Parameters;
             "For a merge, these are the changes against the branch that it was merged into."
         },
         footer = {"", "Examples:", "  revtree show", "  revtree show main~3"})
-final class ShowCommand extends StoreCommand {
+final class ShowCommand extends ServiceCommand {
 
     @Parameters(
             paramLabel = "REV",
@@ -23,14 +22,14 @@ final class ShowCommand extends StoreCommand {
     private String rev = "";
 
     @Override
-    boolean isPaged() {
+    protected boolean isPaged() {
         return true;
     }
 
     @Override
-    void run(Output out) {
-        try (OpenTree tree = openToRead()) {
-            Commit commit = tree.root().at(rev.isEmpty() ? branch() : rev).commit();
+    protected void run(Output out) {
+        try (Connection tree = openToRead()) {
+            Commit commit = tree.at(rev.isEmpty() ? null : rev).commit();
             out.line("commit " + commit.id());
             commit.parents().forEach(parent -> out.line("parent " + parent));
             out.line("author " + Text.plain(commit.author()));
@@ -42,13 +41,12 @@ final class ShowCommand extends StoreCommand {
         }
     }
 
-    private static void printChanges(Commit commit, OpenTree tree, Output out) {
-        String parent = commit.parents().get(0).toString();
-        try {
-            ChangeLines lines = tree.json().changeLines(out);
-            tree.root().diff(parent, commit.id().toString()).changes().forEach(lines::print);
-        } catch (PrunedRevisionException e) {
+    private static void printChanges(Commit commit, Connection tree, Output out) {
+        FirstChanges changes = tree.service().changes(commit, Integer.MAX_VALUE);
+        if (changes == null) {
             out.line("-- the parent was pruned, so the changes are not known");
+        } else {
+            changes.shown().forEach(tree.json().changeLines(out)::print);
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.revtree.cli;
 
+import io.revtree.service.TreeService;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,7 +17,7 @@ import picocli.CommandLine.Parameters;
                     + " print nothing."
         },
         footer = {"", "Examples:", "  revtree tag before-upgrade", "  revtree tag -d before-upgrade"})
-final class TagCommand extends StoreCommand {
+final class TagCommand extends ServiceCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "TAG", description = "The name of the tag.")
     private @Nullable String name;
@@ -30,24 +33,22 @@ final class TagCommand extends StoreCommand {
     private @Nullable String deleted;
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         if (deleted != null && name != null) {
             throw usage("give either the name of a tag to set or -d");
         }
-        try (OpenTree tree = deleted == null && name == null ? openToRead() : openToWrite("")) {
+        try (Connection tree = deleted == null && name == null ? openToRead() : openToWrite()) {
+            TreeService service = tree.service();
             if (deleted != null) {
-                tree.root().deleteTag(deleted);
+                service.deleteRef(RefKind.TAG, deleted, RefCondition.NONE);
             } else if (name == null) {
-                tree.root()
-                        .tags()
+                service.refs(RefKind.TAG)
                         .forEach((tag, commit) -> out.line(tag + "\t" + CommitLines.line(commit, out.style())));
-            } else if (tree.root().branches().containsKey(name)) {
+            } else if (service.refs(RefKind.BRANCH).containsKey(name)) {
                 throw new CommandFault(
                         "'" + name + "' is a branch, and a tag cannot have the same name; choose another name");
-            } else if (rev == null) {
-                tree.root().tag(name);
             } else {
-                tree.root().tag(name, rev);
+                service.setRef(RefKind.TAG, name, rev == null ? tree.branch() : rev, RefCondition.NONE);
             }
         }
     }

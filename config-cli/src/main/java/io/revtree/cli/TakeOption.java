@@ -18,9 +18,11 @@ final class TakeOption {
                     + " Repeatable.")
     private List<String> choices = List.of();
 
-    ConflictChoices parse() {
+    /** Returns the choices, or refuses one that names no side. */
+    List<String> choices() {
         try {
-            return ConflictChoices.parse(choices);
+            ConflictChoices unused = ConflictChoices.parse(choices);
+            return choices;
         } catch (IllegalArgumentException e) {
             throw new UsageFault("--take " + e.getMessage());
         }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The streams and environment variables that a command uses.
@@ -51,6 +52,20 @@ record Terminal(
     /** Returns a terminal with another stdout, which is not interactive, and other environment variables. */
     Terminal with(OutputStream otherOut, Map<String, String> otherEnvironment) {
         return new Terminal(in, otherOut, err, otherEnvironment, progressInterval, false);
+    }
+
+    /** Prints one line on stderr. */
+    void errorLine(String line) {
+        Output lines = new Output(err);
+        lines.line(line);
+        lines.flush();
+    }
+
+    /** Returns the value of a variable; null if it is unset or empty. */
+    @Nullable
+    String variable(String name) {
+        String value = environment.get(name);
+        return value == null || value.isEmpty() ? null : value;
     }
 
     /** Returns the command by which the user has started this program. */

@@ -3,15 +3,12 @@ package io.revtree.cli;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /** Phrases that several messages of the command line share, and forms that several options have. */
 final class Text {
 
     /** The ages up to which commits can be kept. */
     static final String AGES = "from 0s to a thousand years";
-
-    private static final Pattern UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     private Text() {}
 
@@ -23,11 +20,6 @@ final class Text {
     /** Returns a text from a user on one line, without control characters that a terminal would obey. */
     static String plain(String text) {
         return text.replaceAll("\\p{Cc}", " ");
-    }
-
-    /** Returns an argument with the quotes that a POSIX shell needs. */
-    static String quoted(String argument) {
-        return UNQUOTED.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     /** Returns the reason of a failure to read a file. */

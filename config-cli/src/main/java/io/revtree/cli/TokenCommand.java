@@ -4,16 +4,11 @@ import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** The {@code token} command, which makes and removes the tokens of the server's callers. */
 @Command(
@@ -24,15 +19,7 @@ import picocli.CommandLine.Spec;
                     + " notice at once."
         },
         footer = {"", "Examples:", "  revtree token anna --role write", "  revtree token -d anna"})
-final class TokenCommand implements Callable<Integer> {
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private Revtree revtree;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
+final class TokenCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "NAME",
@@ -54,22 +41,19 @@ final class TokenCommand implements Callable<Integer> {
     private TokenFiles files = new TokenFiles();
 
     @Override
-    public Integer call() {
-        TokenFile tokens = files.open(revtree.terminal());
+    protected void run(Output out) {
+        TokenFile tokens = files.open(terminal());
         try {
             if (deleted != null) {
                 if (!tokens.remove(deleted)) {
                     throw new CommandFault("there is no token of " + deleted);
                 }
-                return 0;
+                return;
             }
             if (name == null) {
-                throw new ParameterException(spec.commandLine(), "the name of the token's user is missing");
+                throw usage("the name of the token's user is missing");
             }
-            Output out = new Output(revtree.terminal().out());
             out.line(tokens.add(name, role()));
-            out.flush();
-            return 0;
         } catch (IOException e) {
             throw new CommandFault("the tokens cannot be written: " + Text.reason(e), e);
         }
@@ -79,7 +63,7 @@ final class TokenCommand implements Callable<Integer> {
         try {
             return Role.valueOf(role.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--role is read, write or admin, not " + role);
+            throw usage("--role is read, write or admin, not " + role);
         }
     }
 }

@@ -48,7 +48,7 @@ final class VerifyCommand extends StoreCommand {
     private boolean commits;
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         if (dryRun && good == null) {
             throw usage("--dry-run needs --repair-from; verify alone writes nothing");
         }
@@ -94,13 +94,13 @@ final class VerifyCommand extends StoreCommand {
     }
 
     private Verification verify() {
-        try (KvStore store = KvStores.open(urlToRead())) {
+        try (KvStore store = KvStores.open(store().urlToRead())) {
             return ConfigRoot.verify(store, progress());
         }
     }
 
     private Verification repair(String from) {
-        try (KvStore store = KvStores.open(dryRun ? urlToRead() : url());
+        try (KvStore store = KvStores.open(dryRun ? store().urlToRead() : store().url());
                 KvStore other = KvStores.open(StoreUrls.withOption(from, "readonly", "true"))) {
             return dryRun
                     ? ConfigRoot.previewRepair(store, other, progress())

@@ -1,9 +1,9 @@
 package io.revtree.cli;
 
 import io.revtree.CommitId;
-import io.revtree.ConfigListener;
-import io.revtree.ConfigRoot;
 import io.revtree.Registration;
+import io.revtree.service.Feed;
+import io.revtree.service.json.TreeJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  revtree watch '/devices/*'",
             "  revtree watch '/**' --from before-upgrade"
         })
-final class WatchCommand extends StoreCommand {
+final class WatchCommand extends ServiceCommand {
 
     private static final int SECONDS_TO_CLOSE = 5;
 
@@ -56,7 +56,7 @@ final class WatchCommand extends StoreCommand {
     private @Nullable Long limit;
 
     @Override
-    void run(Output out) {
+    protected void run(Output out) {
         if (from != null && state) {
             throw usage("--from starts with changes and --state with the current state; give only one of them");
         }
@@ -64,12 +64,13 @@ final class WatchCommand extends StoreCommand {
             throw usage("-n must be 1 or more, not " + limit);
         }
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
-                OpenTree tree = openToWatch(new WatchWarnings(this::note))) {
-            tree.root().checkPattern(pattern);
-            EventLines lines = new EventLines(pattern, tree.json(), out, limit == null ? Long.MAX_VALUE : limit);
+                Connection tree = openToRead()) {
+            Feed feed = tree.service().feed(tree.branch(), pattern);
+            EventLines lines = new EventLines(
+                    pattern, new TreeJson(tree.service().codec()), out, limit == null ? Long.MAX_VALUE : limit);
             try (PipeMonitor pipe = new PipeMonitor();
-                    Registration registration = register(
-                            tree.root(),
+                    Registration registration = feed.watch(
+                            start(feed, tree),
                             event -> end.unlessFails(() -> {
                                 if (!lines.print(event)) {
                                     end.end();
@@ -81,14 +82,11 @@ final class WatchCommand extends StoreCommand {
         }
     }
 
-    private Registration register(ConfigRoot root, ConfigListener listener) {
+    /** Returns the commit after which the changes begin; null to begin with the state. */
+    private @Nullable CommitId start(Feed feed, Connection tree) {
         if (state) {
-            return root.watchState(pattern, listener);
+            return null;
         }
-        if (from == null) {
-            return root.watch(pattern, listener);
-        }
-        CommitId seen = root.at(from).commit().id();
-        return root.watch(pattern, seen, listener);
+        return from == null ? feed.start(null) : tree.at(from).commit().id();
     }
 }

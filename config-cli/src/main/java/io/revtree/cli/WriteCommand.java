@@ -1,43 +1,40 @@
 package io.revtree.cli;
 
-import io.revtree.Commit;
-import io.revtree.ConfigBranch;
-import io.revtree.ConfigPreview;
-import io.revtree.ConfigTransaction;
-import org.jspecify.annotations.Nullable;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
 
-/** A command that edits the tree in one commit. */
+/** A command whose arguments translate to one {@link Write}. */
 abstract class WriteCommand extends CommitCommand {
 
     @Override
-    final PlannedCommit plan() {
-        Edit edit = prepare();
-        return new PlannedCommit() {
-            @Override
-            public @Nullable Commit make(OpenTree tree, ConfigBranch branch) {
-                try (ConfigTransaction transaction = branch.begin()) {
-                    transaction.message(messageOr(typed()));
-                    edit.apply(tree, transaction);
-                    Commit commit = transaction.commit();
-                    return commit.transactionId().equals(transaction.id()) ? commit : null;
-                }
-            }
-
-            @Override
-            public ConfigPreview preview(OpenTree tree, ConfigBranch branch) {
-                try (ConfigTransaction transaction = branch.begin()) {
-                    edit.apply(tree, transaction);
-                    return transaction.preview();
-                }
-            }
-        };
+    protected void run(Output out) {
+        // Input is read first, because an open store keeps other processes from writing.
+        Request request = prepare();
+        WriteOptions options = options();
+        try (Connection tree = open()) {
+            commit(tree, out, () -> {
+                Outcome outcome = tree.head().write(request.in(tree), options);
+                explain(outcome);
+                return outcome;
+            });
+        }
     }
 
     /** Reads the input of the command. */
-    abstract Edit prepare();
+    abstract Request prepare();
 
-    /** The change that a command makes in its transaction. */
-    interface Edit {
-        void apply(OpenTree tree, ConfigTransaction transaction);
+    /** The input of a command, which becomes a write once the schema is known. */
+    interface Request {
+        Write in(Connection tree);
     }
+
+    /** Returns the options of the write. */
+    WriteOptions options() {
+        return options(typed(), Choices.NONE, false);
+    }
+
+    /** Tells the user about an effect of the write that the arguments do not show. */
+    void explain(Outcome outcome) {}
 }

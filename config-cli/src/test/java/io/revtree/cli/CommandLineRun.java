@@ -178,6 +178,23 @@ public final class CommandLineRun {
             assertThat(out.lines()).as(command).containsExactly(lines);
         }
 
+        /** Checks that a dry run printed these changes alone, and returns the id that it told. */
+        public String previews(String... lines) {
+            assertThat(out.lines()).as(command).containsExactly(lines);
+            assertThat(code).as("%s: %s", command, err).isZero();
+            assertThat(err.lines()).as(command).hasSize(1);
+            return changeId();
+        }
+
+        /** Returns the id of the change that the command told on stderr. */
+        public String changeId() {
+            List<String> told = err.lines()
+                    .filter(line -> line.matches("change [0-9a-f]{64}"))
+                    .toList();
+            assertThat(told).as("%s: %s", command, err).hasSize(1);
+            return told.get(0).substring("change ".length());
+        }
+
         /** Returns the id that a successful command printed for its commit. */
         public String commit() {
             succeeds();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Struct;
+import io.revtree.json.JsonCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ConflictMarksTest {
 
     private static final String OURS = "<<<<<<< main: ";
-    private static final Json FREE = new Json(Struct.getDescriptor());
+    private static final Json FREE = new Json(new JsonCodec(Struct.getDescriptor()));
 
     /** Returns lines, in which {@code name?ours:theirs} is a line that conflicts. An empty version has no line. */
     private static Function<Set<String>, String> versions(String... lines) {
@@ -74,7 +75,7 @@ class ConflictMarksTest {
                 node.addProperty(steps[steps.length - 1], version);
             }
         }
-        return FREE.pretty(FREE.parse(root, Struct.getDescriptor()), format);
+        return FREE.pretty(FREE.parse(Format.JSON.source(root.toString()), Struct.getDescriptor(), "x"), format);
     }
 
     /** Keeps one version at each mark, and checks that the text has these versions and no others. */

@@ -24,9 +24,9 @@ class ImportTest {
     @Test
     void aListReplacesTheChildrenOfAContainer() {
         String ports = "[{\"port_no\": 10, \"label\": \"c\"}, {\"port_no\": 3}, {\"port_no\": 2}]";
-        var preview = revtree.runWith(ports, "import", "-", "/devices/olt-1/ports", "--dry-run")
-                .lines();
-        assertThat(preview).hasSize(3).contains("~ /devices/olt-1/ports/10 label: \"b\" -> \"c\"");
+        var preview = revtree.runWith(ports, "import", "-", "/devices/olt-1/ports", "--dry-run");
+        assertThat(preview.code()).isZero();
+        assertThat(preview.out().lines()).hasSize(3).contains("~ /devices/olt-1/ports/10 label: \"b\" -> \"c\"");
         revtree.run("ls", "/devices/olt-1/ports").prints("1", "2", "10");
         revtree.runWith(ports, "import", "-", "/devices/olt-1/ports").commit();
         revtree.run("ls", "/devices/olt-1/ports").prints("2", "3", "10");

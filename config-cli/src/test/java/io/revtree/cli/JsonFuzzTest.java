@@ -5,25 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.Message;
 import io.revtree.examples.access.Network;
+import io.revtree.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
 
 /** Fuzzes the JSON that {@code import} reads. */
 class JsonFuzzTest {
 
-    private static final Json JSON = new Json(Network.getDescriptor());
+    private static final Json JSON = new Json(new JsonCodec(Network.getDescriptor()));
 
     @FuzzTest
     void printedJsonIsReadBackAsTheSameMessage(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
         Message read;
         try {
-            read = JSON.parse(text, Network.getDescriptor(), "net.json");
+            read = JSON.parse(Format.JSON.source(text), Network.getDescriptor(), "net.json");
         } catch (CommandFault e) {
             assertThat(e.getMessage()).startsWith("net.json");
             return;
         }
-        assertThat(JSON.parse(JSON.pretty(read), Network.getDescriptor(), "pretty"))
+        assertThat(JSON.parse(Format.JSON.source(JSON.pretty(read, Format.JSON)), Network.getDescriptor(), "pretty"))
                 .isEqualTo(read);
-        assertThat(JSON.parse(JSON.line(read), Network.getDescriptor(), "line")).isEqualTo(read);
+        assertThat(JSON.parse(Format.JSON.source(JSON.line(read)), Network.getDescriptor(), "line"))
+                .isEqualTo(read);
     }
 }

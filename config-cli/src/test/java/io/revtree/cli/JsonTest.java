@@ -9,31 +9,30 @@ import com.google.protobuf.SourceContext;
 import com.google.protobuf.Type;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.examples.Inventory;
-import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Match;
 import io.revtree.examples.access.Network;
-import java.util.List;
+import io.revtree.json.JsonCodec;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Tests for reading and printing JSON with dynamic messages. */
 class JsonTest {
 
-    private final Json json = new Json(Network.getDescriptor());
+    private final Json json = new Json(new JsonCodec(Network.getDescriptor()));
 
     @Test
     void theInventoryIsReadAndPrintedWithoutLoss() {
-        Message read = json.parse(Inventory.json(), Network.getDescriptor(), "inventory.json");
+        Message read = json.parse(Format.JSON.source(Inventory.json()), Network.getDescriptor(), "inventory.json");
         assertThat(read.toByteString()).isEqualTo(Inventory.network().toByteString());
-        assertThat(json.parse(json.pretty(read), Network.getDescriptor(), "again"))
+        assertThat(json.parse(Format.JSON.source(json.pretty(read, Format.JSON)), Network.getDescriptor(), "again"))
                 .isEqualTo(read);
     }
 
     @Test
     void protoAndJsonNamesAreReadAndProtoNamesArePrinted() {
-        Message one = json.parse("{\"serial_number\": \"A\"}", Device.getDescriptor(), "x");
-        assertThat(json.parse("{\"serialNumber\": \"A\"}", Device.getDescriptor(), "x"))
+        Message one = json.parse(Format.JSON.source("{\"serial_number\": \"A\"}"), Device.getDescriptor(), "x");
+        assertThat(json.parse(Format.JSON.source("{\"serialNumber\": \"A\"}"), Device.getDescriptor(), "x"))
                 .isEqualTo(one);
         assertThat(json.line(one)).isEqualTo("{\"serial_number\":\"A\"}");
     }
@@ -50,7 +49,7 @@ class JsonTest {
                   ]
                 }
                 """;
-        assertThatThrownBy(() -> json.parse(text, Network.getDescriptor(), "net.json"))
+        assertThatThrownBy(() -> json.parse(Format.JSON.source(text), Network.getDescriptor(), "net.json"))
                 .isInstanceOf(CommandFault.class)
                 .hasMessageStartingWith("net.json, line 6, $.devices[1].ports[0].colour of access.Network: ")
                 .hasMessageContaining("colour");
@@ -113,7 +112,7 @@ class JsonTest {
                 }
             }
             try {
-                assertThat(json.parse(damaged.toString(), Network.getDescriptor(), "x"))
+                assertThat(json.parse(Format.JSON.source(damaged.toString()), Network.getDescriptor(), "x"))
                         .isNotNull();
             } catch (CommandFault e) {
                 assertThat(e).hasMessageStartingWith("x");
@@ -123,65 +122,8 @@ class JsonTest {
         }
     }
 
-    @Test
-    void argumentsSetFieldsOfSubMessages() {
-        FieldUpdate fields = FieldUpdate.ofArguments(
-                List.of("config.log_level=DEBUG", "config.retries=0", "vendor=Söhne & Co = 1"),
-                Adapter.getDefaultInstance(),
-                true,
-                json);
-        assertThat(json.line(fields.message()))
-                .isEqualTo(json.line(json.parse(
-                        "{\"vendor\": \"Söhne & Co = 1\", \"config\": {\"log_level\": \"DEBUG\", \"retries\": 0}}",
-                        Adapter.getDescriptor(),
-                        "x")));
-        assertThat(fields.mask().getPathsList()).containsExactly("config.log_level", "config.retries", "vendor");
-    }
-
-    @Test
-    void argumentsTakeJsonForListsMapsAndMessagesAndNullClearsAField() {
-        FieldUpdate fields = FieldUpdate.ofArguments(
-                List.of("labels={\"site\": \"Faro\"}", "vlan=null", "installed=2026-01-02T03:04:05Z", "vendor=null"),
-                Device.getDefaultInstance(),
-                true,
-                json);
-        assertThat(json.line(fields.message()))
-                .contains(
-                        "\"labels\":{\"site\":\"Faro\"}",
-                        "\"installed\":\"2026-01-02T03:04:05Z\"",
-                        "\"vendor\":\"null\"");
-        assertThat(fields.mask().getPathsList()).containsExactly("labels", "vlan", "installed", "vendor");
-    }
-
-    @Test
-    void aJsonObjectSetsOnlyItsOwnFields() {
-        FieldUpdate fields = FieldUpdate.ofObject(
-                Format.JSON.source("{\"etherType\": null, \"vlan\": 0}"), Match.getDescriptor(), json, "x");
-        assertThat(fields.mask().getPathsList()).containsExactly("ether_type", "vlan");
-        assertThat(json.line(fields.message())).isEqualTo("{\"vlan\":0}");
-    }
-
-    @Test
-    void wrongArgumentsAreRefused() {
-        assertThatThrownBy(() -> assign("vlan")).isInstanceOf(UsageFault.class);
-        assertThatThrownBy(() -> assign("=5")).isInstanceOf(UsageFault.class);
-        assertThatThrownBy(() -> assign("vlan=5", "vlan=6"))
-                .isInstanceOf(UsageFault.class)
-                .hasMessageContaining("twice");
-        assertThatThrownBy(() -> assign("colour=red"))
-                .hasMessageStartingWith("access.Device has no field colour; it has id, ");
-        assertThatThrownBy(() -> assign("vlan.x=red")).hasMessageContaining("has no fields of its own to set");
-        assertThatThrownBy(() -> assign("vlan=many"))
-                .hasMessage("vlan: \"many\" is not a whole number from 0 to 4294967295");
-        assertThatThrownBy(() -> assign("labels={")).hasMessageStartingWith("labels: the JSON ends too early");
-    }
-
-    private void assign(String... arguments) {
-        FieldUpdate.ofArguments(List.of(arguments), Device.getDefaultInstance(), true, json);
-    }
-
     private void assertRefused(String text, String why) {
-        assertThatThrownBy(() -> json.parse(text, Network.getDescriptor(), "x.json"))
+        assertThatThrownBy(() -> json.parse(Format.JSON.source(text), Network.getDescriptor(), "x.json"))
                 .as(text.substring(0, Math.min(text.length(), 80)))
                 .isInstanceOf(CommandFault.class)
                 .hasMessageContaining(why);

@@ -38,10 +38,13 @@ class PreviewingTest {
                 List.of("restore", "/devices/olt-1", "main~1"), "~ /devices/olt-1 vlan: 7 -> 5",
                 List.of("revert", "main"), "~ /devices/olt-1 vlan: 7 -> 5");
         changes.forEach((command, line) -> {
-            revtree.run(with(command, "--dry-run")).prints(line);
+            revtree.run(with(command, "--dry-run")).previews(line);
             assertThat(newest()).as("%s", command).isEqualTo(head);
         });
-        revtree.run("set", "/", "name=small", "--dry-run").isNote("nothing would change");
+        CommandLineRun.Result same = revtree.run("set", "/", "name=small", "--dry-run");
+        assertThat(same.err()).isEqualTo("change " + same.changeId() + "\nrevtree: nothing would change\n");
+        assertThat(same.out()).isEmpty();
+        assertThat(same.code()).isZero();
     }
 
     @Test
@@ -55,7 +58,7 @@ class PreviewingTest {
                         "! / name: base \"small\", ours \"mine\", theirs \"theirs\"",
                         "! /devices/olt-1 vlan: base 5, ours 6, theirs 7");
         revtree.run("merge", "rollout", "--take", "theirs", "--take", "ours:/devices", "--dry-run")
-                .prints("~ / name: \"mine\" -> \"theirs\"", "~ /devices/olt-1 vendor: unset -> \"v\"");
+                .previews("~ / name: \"mine\" -> \"theirs\"", "~ /devices/olt-1 vendor: unset -> \"v\"");
         assertThat(revtree.run("log").lines()).hasSize(4);
     }
 

@@ -79,11 +79,11 @@ class SchemaTest {
         revtree.run("set", "/", lamp)
                 .fails(1, "no type for type.googleapis.com/lab.Lamp; add the file that declares it");
         String file = proto("lamp.proto", "message Lamp { int32 watts = 1; }");
-        revtree.run("schema", "--schema", file, "--dry-run").prints("+ message lab.Lamp");
+        revtree.run("schema", "--schema", file, "--dry-run").previews("+ message lab.Lamp");
         revtree.run("schema", "--schema", file).succeeds();
         revtree.run("set", "/", lamp).commit();
         String door = proto("door.proto", "message Door { bool open = 1; }");
-        revtree.run("schema", "--schema", door, "--dry-run").prints("+ message lab.Door");
+        revtree.run("schema", "--schema", door, "--dry-run").previews("+ message lab.Door");
         revtree.run("schema", "--schema", door).succeeds();
         assertThat(revtree.run("get", "/").succeeds().out()).contains("\"watts\": 60");
     }
@@ -148,7 +148,7 @@ class SchemaTest {
             "+ children lab.Root.parts = 4: repeated lab.Part by key id",
             "+ message lab.Part"
         };
-        revtree.run("schema", "--schema", newer, "--dry-run").prints(changes);
+        revtree.run("schema", "--schema", newer, "--dry-run").previews(changes);
         assertThat(revtree.run("log").lines()).hasSize(1);
 
         List<String> lines = revtree.run("schema", "--schema", newer, "-m", "grow", "--author", "Ada")

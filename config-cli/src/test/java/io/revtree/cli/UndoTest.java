@@ -72,7 +72,7 @@ class UndoTest {
     void undoNamesWhatItTakesBack() {
         String id = revtree.run("set", "/devices/olt-1", "vlan=7").commit().substring(0, 12);
         String what = " back 1 change by tester in commit " + id + ": set /devices/olt-1 vlan\n";
-        assertThat(revtree.run("undo", "--dry-run").err()).isEqualTo("revtree: would take" + what);
+        assertThat(revtree.run("undo", "--dry-run").err()).startsWith("revtree: would take" + what + "change ");
         assertThat(revtree.run("undo").err()).isEqualTo("revtree: took" + what);
     }
 

@@ -21,6 +21,12 @@ class WritingTest {
     }
 
     @Test
+    void aJsonObjectSetsOnlyItsOwnFieldsUnderEitherName() {
+        revtree.run("set", "/devices/onu%2F2", "--json", "{\"parentId\": null, \"vlan\": 3}", "--dry-run")
+                .previews("~ /devices/onu%2F2 parent_id: \"olt-1\" -> unset", "~ /devices/onu%2F2 vlan: unset -> 3");
+    }
+
+    @Test
     void oneEntryOfAMapCanBeSetAndRemoved() {
         revtree.run("set", "/devices/olt-1", "labels.topology.kubernetes.io/zone=a", "labels.rack=7")
                 .commit();

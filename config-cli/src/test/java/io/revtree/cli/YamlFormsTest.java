@@ -8,6 +8,7 @@ import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.json.JsonCodec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ class YamlFormsTest {
     private static final Descriptor DEVICE = Device.getDescriptor();
     private static final Descriptor NETWORK = Network.getDescriptor();
 
-    private final Json json = new Json(NETWORK);
+    private final Json json = new Json(new JsonCodec(NETWORK));
 
     private String read(String yaml, Descriptor type) {
         return json.line(json.parse(Format.YAML.source(yaml), type, "in.yaml"));

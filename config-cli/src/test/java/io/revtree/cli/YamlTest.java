@@ -16,6 +16,7 @@ import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.examples.access.XgsSettings;
+import io.revtree.json.JsonCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,7 +30,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** Tests for reading and printing YAML with dynamic messages. */
 class YamlTest {
 
-    private final Json json = new Json(Network.getDescriptor());
+    private final Json json = new Json(new JsonCodec(Network.getDescriptor()));
 
     private Message read(String yaml, Descriptor type) {
         return json.parse(Format.YAML.source(yaml), type, "net.yaml");
@@ -57,11 +58,11 @@ class YamlTest {
 
     @Test
     void aNodeIsPrintedInTheUsualLayout() {
-        Message device = json.parse("""
+        Message device = json.parse(Format.JSON.source("""
                 {"id": "olt-01", "kind": "OLT", "vlan": 7, "labels": {"site": "Faro", "on": "1.10"},
                  "installed": "2026-01-31T12:00:00Z", "vendor": "first line\\nsecond: line",
                  "ports": [{"port_no": 1, "label": "a b"}, {"port_no": 2}, {}]}
-                """, Device.getDescriptor(), "x");
+                """), Device.getDescriptor(), "x");
         assertThat(json.pretty(device, Format.YAML)).isEqualTo("""
                 id: olt-01
                 kind: OLT
