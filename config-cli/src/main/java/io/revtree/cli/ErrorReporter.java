@@ -2,6 +2,10 @@ package io.revtree.cli;
 
 import io.revtree.ConfigException;
 import io.revtree.NoTreeException;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.cli.terminal.UsageFault;
 import io.revtree.service.request.RequestException;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreException;

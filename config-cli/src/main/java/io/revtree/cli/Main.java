@@ -1,5 +1,10 @@
 package io.revtree.cli;
 
+import io.revtree.cli.completion.CompletionCommand;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Style;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.UsageFault;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;

@@ -1,5 +1,7 @@
 package io.revtree.cli;
 
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigRoot;

@@ -1,5 +1,8 @@
 package io.revtree.cli;
 
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.terminal.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;

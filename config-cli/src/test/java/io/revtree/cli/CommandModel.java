@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.terminal.Terminal;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.command.StoreUrls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;

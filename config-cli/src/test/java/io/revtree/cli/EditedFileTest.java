@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.terminal.TextInput;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;

@@ -1,5 +1,8 @@
 package io.revtree.cli;
 
+import io.revtree.cli.format.Format;
+import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;

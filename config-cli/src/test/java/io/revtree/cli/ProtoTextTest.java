@@ -1,5 +1,7 @@
 package io.revtree.cli;
 
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

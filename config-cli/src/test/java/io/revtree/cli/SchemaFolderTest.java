@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.proto.Protoc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;

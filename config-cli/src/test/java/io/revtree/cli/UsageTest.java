@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.terminal.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;

@@ -1,0 +1,68 @@
+package io.revtree.cli.admin;
+
+import io.revtree.ConfigRoot;
+import io.revtree.CopyProgress;
+import io.revtree.cli.command.StoreUrls;
+import io.revtree.cli.command.Subcommand;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.Text;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code copy} command, which copies a tree with its history to another store. */
+@Command(
+        name = "copy",
+        description = {
+            "Copy a tree with all commits, branches and tags to an empty store.",
+            "The number of copied objects and bytes is printed. The stores can have different engines. All ids stay the"
+                    + " same. Each object is checked before it is written, and is read back afterwards. To continue an"
+                    + " interrupted copy, run the same command again; until it is complete, the target holds no tree.",
+            "Other programs can use the source meanwhile; it is copied as it was at the start. No other program may"
+                    + " write to the target."
+        },
+        footer = {"", "Example:", "  revtree copy --from rocksdb:./inventory --to redis://localhost/inventory"})
+public final class CopyCommand extends Subcommand {
+
+    @Option(names = "--from", required = true, paramLabel = "URL", description = "The store that holds the tree.")
+    private String from = "";
+
+    @Option(names = "--to", required = true, paramLabel = "URL", description = "The store to copy it to.")
+    private String to = "";
+
+    @Option(names = "--server", hidden = true)
+    private @Nullable String server;
+
+    @Override
+    protected void run(Output out) {
+        if (server != null) {
+            throw usage(
+                    "copy needs the stores themselves, and does not work with --server; --from and --to take the store of a"
+                            + " server as --store https://HOST does");
+        }
+        copy(StoreUrls.withOption(from, "readonly", "true"), StoreUrls.notFolder(to), terminal(), out);
+    }
+
+    /** Copies a tree and prints what was copied. */
+    static void copy(String from, String to, Terminal terminal, Output out) {
+        try (KvStore source = KvStores.open(from);
+                KvStore target = KvStores.open(to)) {
+            CopyProgress copied = ConfigRoot.copy(
+                    source,
+                    target,
+                    new ProgressPrinter<>(
+                            terminal,
+                            progress -> progress.written() + " objects copied, " + (progress.bytes() >> 20) + " MiB"));
+            int branches = target.listRefs("heads/").size();
+            int tags = target.listRefs("tags/").size();
+            out.line(Text.count(branches, "branch", "branches") + " and " + Text.count(tags, "tag", "tags") + ": "
+                    + Text.count(copied.written(), "object", "objects") + ", "
+                    + Text.count(copied.bytes(), "byte", "bytes")
+                    + (copied.found() == 0 ? "" : ", in addition to those of an interrupted copy"));
+        }
+    }
+}

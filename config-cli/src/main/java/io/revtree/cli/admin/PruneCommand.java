@@ -1,0 +1,191 @@
+package io.revtree.cli.admin;
+
+import io.revtree.Commit;
+import io.revtree.PruneProgress;
+import io.revtree.Pruned;
+import io.revtree.Retention;
+import io.revtree.cli.command.OpenTree;
+import io.revtree.cli.command.StoreCommand;
+import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.cli.terminal.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code prune} command, which drops old commits from the history. */
+@Command(
+        name = "prune",
+        description = {
+            "Drop old commits from the history, and print their number.",
+            "The newest commit of each branch, tagged and pinned commits, and the common ancestors that merges need are"
+                    + " always kept. With several options, a commit is kept if any of them keeps it. Kept commits have"
+                    + " their complete trees.",
+            "Dropped commits can still be read by their ids until the grace period ends. After that, gc frees their"
+                    + " space."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree prune --last 1000 --dry-run",
+            "  revtree prune --since 30d",
+            "  revtree prune --last 10 --keep archive:100000"
+        })
+public final class PruneCommand extends StoreCommand {
+
+    private static final String SINCE =
+            "--since must be a day such as 2026-01-31, a time such as 2026-01-31T12:00:00Z, or an age such as 30d (days)";
+    private static final String GRACE = "--grace must be a number followed by d, h, m or s, such as 12h";
+
+    @Option(names = "--last", paramLabel = "N", description = "Keep the newest N commits of each branch.")
+    private @Nullable Long last;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description =
+                    "Keep the commits since a day such as 2026-01-31 (in UTC), a time such as 2026-01-31T12:00:00Z, or since 30d (days), 12h (hours) or 45m (minutes) ago.")
+    private @Nullable String since;
+
+    /** The moment that {@code --since} means. */
+    private @Nullable Instant keptSince;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "BRANCH:N",
+            description =
+                    "Keep the newest N commits of this branch, instead of what the other options say. Can be repeated.")
+    private List<String> branches = new ArrayList<>();
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            description = "The time for which dropped commits can still be read, such as 12h; by default 1h.")
+    private @Nullable String grace;
+
+    @Option(names = "--dry-run", description = "Print what would be dropped, without dropping it.")
+    private boolean dryRun;
+
+    @Override
+    protected void run(Output out) {
+        Retention retention = retention();
+        try (OpenTree tree = open(dryRun)) {
+            checkKept(tree.root().branches().keySet());
+            ProgressPrinter<PruneProgress> progressPrinter = new ProgressPrinter<>(
+                    terminal(),
+                    progress -> (progress.kept() + progress.dropped()) + " commits checked, " + progress.dropped()
+                            + " to be dropped");
+            Pruned pruned = dryRun
+                    ? tree.root().previewPrune(retention, progressPrinter)
+                    : tree.root().prune(retention, progressPrinter);
+            if (!dryRun) {
+                landed("the commits were dropped");
+            }
+            out.line((dryRun ? "would drop " : "dropped ") + Text.count(pruned.dropped(), "commit", "commits") + ", "
+                    + (dryRun ? "and keep " : "kept ") + pruned.kept());
+            if (keptSince != null) {
+                out.line("all commits since " + keptSince.truncatedTo(ChronoUnit.SECONDS) + " are kept");
+            }
+            if (pruned.newest() != null && pruned.oldest() != null) {
+                out.line("the newest of them is " + named(pruned.newest()) + ", the oldest " + named(pruned.oldest()));
+            }
+            if (!dryRun && pruned.dropped() > 0) {
+                out.line("readable by their ids until " + pruned.until() + "; gc frees the room after that");
+            }
+        }
+    }
+
+    /** Refuses a rule for a branch that does not exist: the branch that was meant would lose its commits. */
+    private void checkKept(Set<String> existing) {
+        for (String each : branches) {
+            String name = each.substring(0, each.lastIndexOf(':'));
+            if (!existing.contains(name)) {
+                throw new CommandFault("--keep " + each + ": there is no branch '" + name
+                        + "'; revtree branch lists them, such as " + branch());
+            }
+        }
+    }
+
+    private static String named(Commit commit) {
+        return CommitLines.shortId(commit) + " of " + commit.time();
+    }
+
+    private Retention retention() {
+        Retention retention = Retention.latestAndTagged();
+        if (last != null) {
+            retention = retention.or(lastCommits("--last", last));
+        }
+        if (since != null) {
+            Instant from = instant(since);
+            retention = retention.or(Retention.since(from));
+            keptSince = from;
+        }
+        for (String each : branches) {
+            int colon = each.lastIndexOf(':');
+            if (colon < 1) {
+                throw usage("--keep must have the form BRANCH:N, such as --keep archive:1000, not " + each);
+            }
+            retention =
+                    retention.on(each.substring(0, colon), lastCommits("--keep", number(each.substring(colon + 1))));
+        }
+        return grace == null
+                ? retention
+                : retention.grace(duration(GRACE, grace, Retention::checkGrace, "from 0s to ten years"));
+    }
+
+    private Retention lastCommits(String option, long count) {
+        if (count < 1) {
+            throw usage(option + " must keep at least 1 commit, not " + count);
+        }
+        return Retention.lastCommits(count);
+    }
+
+    private long number(String digits) {
+        try {
+            return Long.parseLong(digits);
+        } catch (NumberFormatException e) {
+            throw usage("--keep must have a number after the colon, not " + digits);
+        }
+    }
+
+    private Instant instant(String text) {
+        Instant moment;
+        try {
+            if (!text.matches("\\d{4}-.*")) {
+                return Instant.now().minus(duration(SINCE, text, Retention::checkAge, Text.AGES));
+            }
+            moment = text.contains("T")
+                    ? Instant.parse(text)
+                    : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+        } catch (DateTimeParseException e) {
+            throw usage(SINCE + ", not " + text);
+        }
+        if (moment.isAfter(Instant.now())) {
+            throw usage(
+                    "--since " + text + " is in the future; give a time in the past, or --last 1 to drop all history");
+        }
+        return moment;
+    }
+
+    private Duration duration(String expected, String text, UnaryOperator<Duration> check, String range) {
+        try {
+            return check.apply(Text.duration(text));
+        } catch (NumberFormatException e) {
+            throw usage(expected + ", not " + text);
+        } catch (IllegalArgumentException e) {
+            throw usage(expected + ", " + range + ", not " + text);
+        }
+    }
+}

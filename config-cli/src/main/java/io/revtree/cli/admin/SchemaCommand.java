@@ -1,0 +1,236 @@
+package io.revtree.cli.admin;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.ChangeId;
+import io.revtree.CommitOptions;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigRoot;
+import io.revtree.InvalidSchemaException;
+import io.revtree.PreparedCommit;
+import io.revtree.Schema;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.cli.command.Author;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.StoreAddress;
+import io.revtree.cli.proto.ChildDeclaration;
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaFolder;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.schema.ChildRoutes;
+import io.revtree.schema.SchemaText;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code schema} command, which prints the tree's schema or stores a newer version. */
+@Command(
+        name = "schema",
+        description = {
+            "Print the schema of the tree as .proto text, or give the branch a newer version.",
+            "A newer version has all that the older one has, under any names. Each change is printed as a line, and then the commit's id."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree schema > network.proto",
+            "  revtree schema --dir protos --with-service",
+            "  revtree schema --schema network.proto --dry-run",
+            "  revtree schema --schema network.proto -m 'add the serial number'"
+        })
+public final class SchemaCommand extends ServiceCommand {
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "NAME",
+            description = "Stored files to print, as imports name them; by default the root's.")
+    private List<String> names = List.of();
+
+    @Option(names = "--all", description = "Print all stored files.")
+    private boolean all;
+
+    @Option(
+            names = "--output",
+            paramLabel = "FILE",
+            description = "Write to a file: .proto text if its name ends so, otherwise a FileDescriptorSet.")
+    private @Nullable Path output;
+
+    @Option(
+            names = "--descriptor-set",
+            paramLabel = "FILE",
+            description = "Write all stored files to a file, as a FileDescriptorSet.")
+    private @Nullable Path descriptorSet;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Write all .proto files that a compiler needs to a folder, and print their names.")
+    private @Nullable Path folder;
+
+    @Option(names = "--with-service", description = "With --dir: add the file of the server's gRPC service.")
+    private boolean withService;
+
+    @Option(
+            names = "--schema",
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Files of the newer version, as for init. They can import stored files.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--child",
+            paramLabel = "FIELD[=KEY]",
+            description = "Also a child, as for init. Children of the older version stay children.")
+    private List<String> children = List.of();
+
+    @Option(
+            names = "--include",
+            paramLabel = "DIR",
+            description = "Where .proto files import from; by default the folder of each.")
+    private List<Path> includes = List.of();
+
+    @Option(names = "--dry-run", description = "Only print what the newer version changes, and the id of that change.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-m", "--message"},
+            paramLabel = "TEXT",
+            description = "The message of the commit.")
+    private String message = "schema";
+
+    @Mixin
+    private ExpectOption expect = new ExpectOption();
+
+    @Mixin
+    private Author author = new Author();
+
+    @Override
+    protected boolean isPaged() {
+        return files.isEmpty();
+    }
+
+    @Override
+    protected void run(Output out) {
+        boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
+        if (files.isEmpty() ? dryRun || expect.id() != null || !includes.isEmpty() || !children.isEmpty() : prints) {
+            throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
+                    + " without it the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
+        }
+        if (folder == null ? withService : !names.isEmpty() || output != null) {
+            throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
+        }
+        List<ChildDeclaration> declared = ChildDeclaration.parse(children);
+        if (files.isEmpty()) {
+            print(stored(), out);
+        } else {
+            upgrade(storeFor("schema --schema"), declared, out);
+        }
+    }
+
+    private Schema stored() {
+        try (TreeConnection tree = openToRead()) {
+            return tree.head().schema();
+        }
+    }
+
+    private void print(Schema schema, Output out) {
+        if (descriptorSet != null) {
+            write(descriptorSet, schema.files().toByteArray());
+        }
+        if (folder != null) {
+            SchemaFolder.write(folder, texts(schema), withService).forEach(out::line);
+        } else if (output != null && !output.toString().endsWith(".proto")) {
+            write(output, schema.files().toByteArray());
+        } else if (output != null) {
+            write(output, SchemaText.joined(texts(schema)).getBytes(StandardCharsets.UTF_8));
+        } else if (descriptorSet == null) {
+            SchemaText.joined(texts(schema)).lines().forEach(out::line);
+        }
+    }
+
+    private Map<String, String> texts(Schema schema) {
+        FileDescriptorSet stored = schema.files();
+        List<String> wanted = names.isEmpty() ? List.of(schema.root().getFile().getName()) : names;
+        // Imports of options alone are not stored.
+        boolean lacksFeatures = stored.getFileList().stream().anyMatch(file -> file.getOptionDependencyCount() > 0);
+        FileDescriptorSet features = lacksFeatures
+                ? schemaFiles().readStandard(SchemaText.FEATURE_FILES)
+                : FileDescriptorSet.getDefaultInstance();
+        try {
+            SchemaText text = new SchemaText(stored, features);
+            return all || folder != null ? text.all() : text.of(wanted);
+        } catch (InvalidSchemaException e) {
+            throw new CommandFault(e.getMessage() + "; --descriptor-set FILE writes all files", e);
+        }
+    }
+
+    private SchemaFiles schemaFiles() {
+        return new SchemaFiles(new Protoc(terminal().environment()));
+    }
+
+    private static void write(Path file, byte[] content) {
+        try {
+            Files.write(file, content);
+        } catch (IOException e) {
+            throw new CommandFault(file + " cannot be written: " + Text.reason(e), e);
+        }
+    }
+
+    private void upgrade(StoreAddress address, List<ChildDeclaration> declared, Output out) {
+        Schema stored = stored();
+        FileDescriptorSet set = schemaFiles().read(files, includes, stored.files());
+        Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
+        declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
+        Schema newer = builder.childrenOf(stored).build();
+        Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
+        declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
+        newer.checkReplaces(stored);
+        stored.changesTo(newer).forEach(out::line);
+        try (KvStore store = KvStores.open(dryRun ? address.urlToRead() : address.urlToWrite());
+                ConfigRoot root = ConfigRoot.builder(store, newer)
+                        .branch(Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN))
+                        .author(author.name(terminal()))
+                        .load()) {
+            ChangeId expected = expect.id();
+            ConfigBranch branch =
+                    expected == null ? root : root.with(CommitOptions.standard().expect(expected));
+            end(branch.prepareUpgradeSchema(message), out);
+        } catch (UnexpectedChangeException e) {
+            out.flush();
+            ExpectOption.tell(e.preview().changeId(), terminal());
+            throw e;
+        }
+    }
+
+    private void end(PreparedCommit upgrade, Output out) {
+        if (dryRun) {
+            out.flush();
+            ExpectOption.tell(upgrade.preview().changeId(), terminal());
+            return;
+        }
+        CommitOutcome outcome = upgrade.submit();
+        if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
+            note("nothing changed");
+        } else {
+            landed("commit " + outcome.commit().id() + " was made");
+            out.line(outcome.commit().id().toString());
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.revtree.cli.admin;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.Retention;
+import io.revtree.cli.command.Author;
+import io.revtree.cli.command.OpenTree;
+import io.revtree.cli.command.StoreCommand;
+import io.revtree.cli.terminal.CommandEnd;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.metrics.RevtreeMetrics;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.ServerMetrics;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code serve} command, which answers HTTP requests and gRPC calls with the tree. */
+@Command(
+        name = "serve",
+        description = {
+            "Serve the tree over HTTP and gRPC, until Ctrl-C.",
+            "On this machine alone, the command prints a URL that logs one browser in. Programs, and callers from other"
+                    + " machines, need a token that revtree token has made."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree serve",
+            "  revtree serve --listen 0.0.0.0:7380 --cert server.crt --key server.key --host config.example",
+            "  revtree serve --listen 0.0.0.0:7380 --behind-proxy --host config.example --retention 30d"
+        })
+public final class ServeCommand extends StoreCommand {
+
+    private static final int PORT = 7380;
+    private static final int SECONDS_TO_CLOSE = 35;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "[HOST:]PORT",
+            description = "The address to listen at; by default 127.0.0.1:7380, which only this machine reaches.")
+    private String address = "127.0.0.1:" + PORT;
+
+    @ArgGroup(exclusive = false)
+    private @Nullable Certificate certificate;
+
+    /** Files for TLS, which are of use only together. */
+    private static final class Certificate {
+
+        @Option(
+                names = "--cert",
+                required = true,
+                paramLabel = "FILE",
+                description =
+                        "PEM file with the certificate of the server, which then speaks TLS. Read again when it changes.")
+        @SuppressWarnings("NullAway.Init") // set by picocli
+        private Path file;
+
+        @Option(
+                names = "--key",
+                required = true,
+                paramLabel = "FILE",
+                description = "PEM file with the private key of the certificate.")
+        @SuppressWarnings("NullAway.Init") // set by picocli
+        private Path key;
+
+        @Option(
+                names = "--client-ca",
+                paramLabel = "FILE",
+                description =
+                        "PEM file with the authorities whose client certificates are a login. The common name of a"
+                                + " certificate is the caller, with the role of the token of that name.")
+        private @Nullable Path clientAuthorities;
+    }
+
+    @Option(
+            names = "--behind-proxy",
+            description = "Listen for other machines without TLS, because a proxy before the server has it.")
+    private boolean behindProxy;
+
+    @Option(
+            names = "--path-prefix",
+            paramLabel = "PATH",
+            description = "The path below which a proxy offers the server, such as /revtree.")
+    private String pathPrefix = "";
+
+    @Option(names = "--strict", description = "Refuse edits that change READ_ONLY fields of existing nodes.")
+    private boolean strict;
+
+    @Option(names = "--no-login", description = "Let everybody in who reaches the server. Only for this machine.")
+    private boolean noLogin;
+
+    @Option(names = "--unsafe", description = "Allow --no-login for other machines too.")
+    private boolean unsafe;
+
+    @Option(
+            names = "--host",
+            paramLabel = "NAME",
+            description = "A name under which browsers reach the server. Addresses need not be named. Repeatable.")
+    private List<String> hosts = List.of();
+
+    @Option(
+            names = "--origin",
+            paramLabel = "URL",
+            description = "Another site whose pages may call the server, such as https://console.example. Repeatable.")
+    private List<String> origins = List.of();
+
+    @Option(
+            names = "--retention",
+            paramLabel = "AGE",
+            description = "Prune commits that are older than this, such as 30d, and collect garbage, every hour.")
+    private @Nullable String retention;
+
+    @Mixin
+    private TokenFiles tokens = new TokenFiles();
+
+    @Mixin
+    private Author author = new Author();
+
+    @Override
+    protected void run(Output out) {
+        String name = author.name(terminal());
+        Duration age = retention == null ? null : age(retention);
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
+                JvmGcMetrics pauses = new JvmGcMetrics();
+                OpenTree tree = OpenTree.load(store().urlToWrite(), branch(), name, new RevtreeMetrics(registry))) {
+            List.<MeterBinder>of(pauses, new JvmMemoryMetrics(), new ProcessorMetrics(), new UptimeMetrics())
+                    .forEach(metrics -> metrics.bindTo(registry));
+            RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())
+                    .store(tree.store())
+                    .tokens(tokens.open(terminal()))
+                    .metrics(new ServerMetrics(registry));
+            if (age != null) {
+                settings.retention(age);
+            }
+            int colon = address.lastIndexOf(':');
+            settings.port(port(address.substring(colon + 1)));
+            settings.address(
+                    colon < 0 ? "127.0.0.1" : address.substring(0, colon).replaceAll("[\\[\\]]", ""));
+            hosts.forEach(settings::host);
+            origins.forEach(settings::origin);
+            if (certificate != null) {
+                settings.tls(certificate.file, certificate.key);
+                if (certificate.clientAuthorities != null) {
+                    settings.clientCertificates(certificate.clientAuthorities, tokens.open(terminal()));
+                }
+            }
+            if (behindProxy) {
+                settings.behindProxy();
+            }
+            if (strict) {
+                settings.strict();
+            }
+            if (unsafe) {
+                settings.unsafe();
+            }
+            if (noLogin) {
+                settings.withoutLogin(name);
+            }
+            RevtreeServer server = start(settings);
+            // The output of a service is a log, and whoever reads it must not get all rights.
+            out.line((server.isOpenToOthers() ? server.uri() : server.loginUri(name)).toString());
+            out.flush();
+            end.await(server::close);
+        }
+    }
+
+    private RevtreeServer start(RevtreeServer.Builder settings) {
+        try {
+            return settings.pathPrefix(pathPrefix).start();
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandFault(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private Duration age(String text) {
+        try {
+            return Retention.checkAge(Text.duration(text));
+        } catch (IllegalArgumentException e) {
+            throw usage("--retention must be a number followed by d, h, m or s, such as 30d, " + Text.AGES + ", not "
+                    + text);
+        }
+    }
+
+    private int port(String text) {
+        try {
+            int port = Integer.parseInt(text);
+            if (port >= 0 && port < 1 << 16) {
+                return port;
+            }
+        } catch (NumberFormatException e) {
+            throw usage("--listen ends with a port, as in 127.0.0.1:7380, not " + text);
+        }
+        throw usage("a port is 0 to 65535, not " + text);
+    }
+}

@@ -1,0 +1,73 @@
+package io.revtree.cli.admin;
+
+import io.revtree.cli.command.Subcommand;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import java.io.IOException;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code token} command, which makes and removes the tokens of the server's callers. */
+@Command(
+        name = "token",
+        description = {
+            "Make a token with which a person or program calls revtree serve, and print it.",
+            "The file keeps only a hash of it. A new token replaces the earlier one of the same name. Running servers"
+                    + " notice at once."
+        },
+        footer = {"", "Examples:", "  revtree token anna --role write", "  revtree token -d anna"})
+public final class TokenCommand extends Subcommand {
+
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..1",
+            description = "Who uses the token, and is the author of the commits that it makes.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            description = "What the token allows: read, write, or admin, which includes the store itself; by default"
+                    + " read.")
+    private String role = "read";
+
+    @Option(names = "-d", paramLabel = "NAME", description = "Remove the token of this name.")
+    private @Nullable String deleted;
+
+    @Mixin
+    private TokenFiles files = new TokenFiles();
+
+    @Override
+    protected void run(Output out) {
+        TokenFile tokens = files.open(terminal());
+        try {
+            if (deleted != null) {
+                if (!tokens.remove(deleted)) {
+                    throw new CommandFault("there is no token of " + deleted);
+                }
+                return;
+            }
+            if (name == null) {
+                throw usage("the name of the token's user is missing");
+            }
+            out.line(tokens.add(name, role()));
+        } catch (IOException e) {
+            throw new CommandFault("the tokens cannot be written: " + Text.reason(e), e);
+        }
+    }
+
+    private Role role() {
+        try {
+            return Role.valueOf(role.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw usage("--role is read, write or admin, not " + role);
+        }
+    }
+}

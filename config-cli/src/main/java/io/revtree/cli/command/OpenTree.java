@@ -1,0 +1,64 @@
+package io.revtree.cli.command;
+
+import io.revtree.ConfigObserver;
+import io.revtree.ConfigRoot;
+import io.revtree.service.TreeService;
+import io.revtree.service.root.RootService;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+
+/** A store and its tree, open in this process for the duration of one command. */
+public final class OpenTree implements AutoCloseable {
+
+    private final KvStore store;
+    private final ConfigRoot root;
+
+    private OpenTree(KvStore store, ConfigRoot root) {
+        this.store = store;
+        this.root = root;
+    }
+
+    /**
+     * Opens a tree and its store.
+     *
+     * @param url the URL of the store
+     * @param branch the branch to work on
+     * @param author the author of commits
+     * @param observer the observer of the tree
+     */
+    public static OpenTree load(String url, String branch, String author, ConfigObserver observer) {
+        KvStore store = KvStores.open(url);
+        try {
+            return new OpenTree(
+                    store,
+                    ConfigRoot.builder(store)
+                            .branch(branch)
+                            .author(author)
+                            .observer(observer)
+                            .load());
+        } catch (Throwable e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    public KvStore store() {
+        return store;
+    }
+
+    public ConfigRoot root() {
+        return root;
+    }
+
+    /** Returns the service on the tree, whose commits have the author that it was opened with. */
+    TreeService service() {
+        return new RootService(root, false);
+    }
+
+    @Override
+    public void close() {
+        try (store) {
+            root.close();
+        }
+    }
+}

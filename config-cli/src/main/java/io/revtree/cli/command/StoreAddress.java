@@ -1,0 +1,65 @@
+package io.revtree.cli.command;
+
+import io.revtree.ConfigObserver;
+import io.revtree.service.value.Arguments;
+import io.revtree.store.StoreUrl;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The address of a tree in a store that this process opens.
+ *
+ * @param url the URL as the user gave it
+ */
+public record StoreAddress(String url) implements TreeAddress {
+
+    /** The branch of a command that names none. */
+    public static final String MAIN = "main";
+
+    /** Returns the URL for reading the store, which works while another process writes to it. */
+    public String urlToRead() {
+        return StoreUrls.withOption(url, "readonly", "true");
+    }
+
+    /** Returns the URL for writing to the store. The store must exist, so that a misspelt path does not create one. */
+    public String urlToWrite() {
+        return StoreUrls.withOption(url, "create", "false");
+    }
+
+    /** Returns an error message without the options that this class has added to the URL. */
+    String asGiven(String message) {
+        return Pattern.compile("[?&](readonly=true|create=false)")
+                .matcher(message)
+                .replaceAll(option -> url.contains(option.group()) ? "$0" : "");
+    }
+
+    @Override
+    public TreeConnection open(@Nullable String branch, @Nullable String author, Consumer<String> warnings) {
+        String name = Objects.requireNonNullElse(branch, MAIN);
+        OpenTree tree = author == null
+                ? OpenTree.load(urlToRead(), name, "", new WatchWarnings(warnings))
+                : OpenTree.load(urlToWrite(), name, author, new WatchWarnings(warnings));
+        return new TreeConnection(tree.service(), null, tree::close);
+    }
+
+    @Override
+    public String options() {
+        return "--store " + Arguments.quoted(StoreUrl.parse(url).toString());
+    }
+
+    /** Observer of the problems of a running watch. */
+    private record WatchWarnings(Consumer<String> warnings) implements ConfigObserver {
+
+        @Override
+        public void watchDelayed(String branch, Throwable fault) {
+            warnings.accept("branch '" + branch + "' cannot be read now, and is tried again: " + fault.getMessage());
+        }
+
+        @Override
+        public void changesUnreadable(String branch, Throwable fault) {
+            warnings.accept("changes on branch '" + branch + "' cannot be read: " + fault.getMessage());
+        }
+    }
+}

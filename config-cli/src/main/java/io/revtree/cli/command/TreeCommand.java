@@ -1,0 +1,80 @@
+package io.revtree.cli.command;
+
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.store.InvalidStoreUrlException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A command that works on one branch of one tree. */
+public abstract class TreeCommand extends Subcommand {
+
+    @Option(
+            names = "--store",
+            paramLabel = "URL",
+            description = "The URL of the store, such as rocksdb:./inventory; by default that in REVTREE_STORE.")
+    private @Nullable String store;
+
+    @Option(
+            names = "--branch",
+            paramLabel = "BRANCH",
+            description = "The branch to work on; by default main, or the one that a server serves.")
+    private @Nullable String branch;
+
+    private @Nullable TreeAddress address;
+
+    TreeCommand() {}
+
+    /** Returns the value of {@code --server}. */
+    abstract @Nullable String server();
+
+    /** Returns the value of {@code --token-file}. */
+    abstract @Nullable String tokenFile();
+
+    @Override
+    public final Integer call() {
+        try {
+            return super.call();
+        } catch (InvalidStoreUrlException e) {
+            String message = String.valueOf(e.getMessage());
+            throw usage(address instanceof StoreAddress given ? given.asGiven(message) : message);
+        }
+    }
+
+    final TreeAddress address() {
+        if (address == null) {
+            try {
+                address = TreeAddress.of(store, server(), tokenFile(), terminal());
+            } catch (UsageFault e) {
+                throw usage(String.valueOf(e.getMessage()));
+            }
+        }
+        return address;
+    }
+
+    /**
+     * Returns the address of the store, and refuses that of a server.
+     *
+     * @param task the words that the user has typed for the task, such as {@code gc}
+     */
+    protected final StoreAddress storeFor(String task) {
+        if (address() instanceof StoreAddress given) {
+            return given;
+        }
+        throw usage(
+                task + " needs the store itself, and does not work with "
+                        + (server() == null ? "REVTREE_SERVER" : "--server")
+                        + "; give --store URL, or with a token of the role admin --store https://HOST?token='${env:REVTREE_TOKEN}'");
+    }
+
+    /** Returns the value of {@code --branch}. */
+    protected final @Nullable String namedBranch() {
+        return branch;
+    }
+
+    /** Returns a command that the user can type to go on with the same tree. It has no secret. */
+    protected final String nextCommand(String arguments) {
+        boolean hasOptions = store != null || address() instanceof ServerAddress;
+        return terminal().command() + " " + arguments
+                + (hasOptions ? " " + address().options() : "");
+    }
+}

@@ -1,0 +1,172 @@
+package io.revtree.cli.demo;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigRoot;
+import io.revtree.Schema;
+import io.revtree.cli.command.Author;
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.terminal.CommandEnd;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.Text;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import io.revtree.service.value.Assignments;
+import io.revtree.service.value.FieldUpdate;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Demo that serves the example network to a browser, with backdated commits by several authors. It is kept in memory, so that
+ * nothing is left behind.
+ */
+final class DemoPage {
+
+    private static final int SECONDS_TO_CLOSE = 5;
+    private static final String DEVICE = "/devices/onu-07-11";
+
+    /** Level of the server's log of requests, which {@code serve} prints. */
+    private static final String REQUESTS_LEVEL = "org.slf4j.simpleLogger.log.io.revtree.server.requests";
+
+    private final Terminal terminal;
+    private final Output out;
+
+    /** Time by which the next commit is backdated. */
+    private volatile Duration age = Duration.ZERO;
+
+    DemoPage(Terminal terminal, Output out) {
+        this.terminal = terminal;
+        this.out = out;
+    }
+
+    /**
+     * Serves the page until Ctrl-C.
+     *
+     * @param port the port on this machine; 0 for a free one
+     */
+    void show(int port) {
+        System.setProperty(REQUESTS_LEVEL, "warn");
+        out.line("# A network of a thousand devices in memory. Ctrl-C ends it, and nothing is left behind.");
+        out.flush();
+        try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
+                KvStore store = KvStores.open("memory:");
+                ConfigRoot root = network(store);
+                TokenFolder folder =
+                        new TokenFolder(Files.createTempDirectory(terminal.temporaryFolder(), "revtree-demo"))) {
+            TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
+            String writer = tokens.add("Ben", Role.WRITE);
+            String reader = tokens.add("Rita", Role.READ);
+            RevtreeServer server =
+                    RevtreeServer.builder(root).port(port).tokens(tokens).start();
+            URI page = server.loginUri(new Author().name(terminal));
+            out.line(page.toString());
+            out.line("# Other users log in with these tokens, or send them as Authorization: Bearer TOKEN.");
+            out.line("Ben\twrite\t" + writer);
+            out.line("Rita\tread\t" + reader);
+            out.flush();
+            if (terminal.hasReader()) {
+                DesktopBrowser.open(page, terminal.environment());
+            }
+            end.await(server::close);
+        } catch (IOException e) {
+            throw new CommandFault("the page cannot be shown: " + Text.reason(e), e);
+        }
+    }
+
+    /** A temporary folder for the file of tokens and its lock, which is deleted at the end. */
+    private record TokenFolder(Path path) implements Closeable {
+
+        @Override
+        public void close() throws IOException {
+            try (Stream<Path> files = Files.list(path)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(path);
+        }
+    }
+
+    private ConfigRoot network(KvStore store) throws IOException {
+        FileDescriptorSet files = compiled();
+        Schema schema = Schema.builder(files, "access.Network").anyTypes(files).build();
+        JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
+        InstantSource past = () -> Instant.now().minus(age);
+        age = Duration.ofDays(40);
+        ConfigRoot root = ConfigRoot.builder(store, schema)
+                .clock(past.withZone(ZoneOffset.UTC))
+                .author("Anna")
+                .message("Import the inventory")
+                .create(json.readWhole(JsonSource.ofJson(resource("/access/inventory.json")), schema.root()));
+        root.tag("as-delivered");
+        set(root, json, 21, "planning", "Move to the business VLAN", DEVICE, "vlan=77", "labels.contract=business");
+        set(root, json, 9, "field service", "Exchange the unit", DEVICE, "model=G4-2", "serial_number=FJRD00AA17B2");
+        ConfigBranch upgrade = root.branch("upgrade", "main");
+        set(upgrade, json, 8, "planning", "Prepare VLAN 300", DEVICE, "vlan=300");
+        set(upgrade, json, 8, "planning", "Prepare VLAN 300", "/devices/onu-07-12", "vlan=300");
+        set(root, json, 3, "Anna", "Fault on the line, customer informed", DEVICE, "admin_state=DISABLED");
+        set(root, json, 1, "night shift", "Try another VLAN", DEVICE, "vlan=12");
+        age = Duration.ofHours(3);
+        by(root, "night shift", "The customer left").remove("/devices/onu-20-48");
+        age = Duration.ZERO;
+        return root;
+    }
+
+    private void set(
+            ConfigBranch branch,
+            JsonCodec json,
+            int daysAgo,
+            String author,
+            String message,
+            String path,
+            String... fields) {
+        age = Duration.ofDays(daysAgo);
+        by(branch, author, message).transactVoid(transaction -> {
+            FieldUpdate update = Assignments.toSet(List.of(fields), transaction.get(path), json);
+            transaction.update(path, update.message(), update.mask());
+        });
+    }
+
+    private static ConfigBranch by(ConfigBranch branch, String author, String message) {
+        return branch.with(CommitOptions.standard().author(author).message(message));
+    }
+
+    private FileDescriptorSet compiled() throws IOException {
+        Path source = Files.createTempFile(terminal.temporaryFolder(), "network", ".proto");
+        try {
+            Files.writeString(source, resource("/access/network.proto"));
+            return new SchemaFiles(new Protoc(terminal.environment())).read(List.of(source), List.of());
+        } finally {
+            Files.delete(source);
+        }
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream content = DemoPage.class.getResourceAsStream(name)) {
+            if (content == null) {
+                throw new IOException(name + " is missing from this jar");
+            }
+            return new String(content.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.revtree.cli.edit;
+
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.write.CommitCommand;
+import io.revtree.cli.write.TakeOption;
+import io.revtree.service.Place;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.Arguments;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code edit} command, which lets the user change a subtree in an editor. */
+@Command(
+        name = "edit",
+        description = {
+            "Open a node with everything below it in an editor, commit what you changed, and print the id of the commit.",
+            "The editor is the command in VISUAL or EDITOR, otherwise vi. Changes that others commit meanwhile are kept."
+                    + " If they changed the same value, or your text cannot be read or is refused, the editor opens again and shows"
+                    + " the problem. Text that is not committed stays in a file, and --resume continues with it.",
+            "For --take, ours is what the branch has, and theirs is your text."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree edit /devices/olt-01 -m 'new vendor'",
+            "  EDITOR='code --wait' revtree edit /devices/olt-01 --format yaml --dry-run"
+        })
+public final class EditCommand extends CommitCommand {
+
+    @Parameters(paramLabel = "PATH", arity = "0..1", description = "The node, or / for the whole tree.")
+    private @Nullable String path;
+
+    @Option(names = "--resume", paramLabel = "FILE", description = "Continue with the text of an earlier edit.")
+    private @Nullable String resumed;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            converter = Format.Converter.class,
+            description = "json or yaml; by default json, or that of FILE.")
+    private @Nullable Format format;
+
+    @Mixin
+    private TakeOption take = new TakeOption();
+
+    @Override
+    protected void run(Output out) {
+        if ((path == null) == (resumed == null)) {
+            throw usage("give either the PATH of a node or --resume");
+        }
+        Choices choices = new Choices(take.choices(), List.of(), null, true);
+        try (EditedFile file = begin()) {
+            while (true) {
+                String text = file.edit(new TextEditor(terminal().environment()));
+                if (text == null) {
+                    note("nothing changed");
+                    return;
+                }
+                try (TreeConnection tree = open()) {
+                    WriteOptions options = options("edit " + file.header().path(), choices, false);
+                    commit(
+                            tree,
+                            out,
+                            new EditedCommit(
+                                    file, text, tree, options, terminal().interactive())::write);
+                    return;
+                } catch (EditedCommit.ProblemShownException e) {
+                    // The editor opens again.
+                }
+            }
+        }
+    }
+
+    private EditedFile begin() {
+        // Opened as for the commit, so that a store that refuses to be written does so before the user types.
+        try (TreeConnection tree = open()) {
+            return resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
+        }
+    }
+
+    /** Writes a node into a new file. */
+    private EditedFile create(String node, TreeConnection tree) {
+        TreeHead head = tree.head();
+        Place place = head.place(node);
+        if (place.isContainer()) {
+            throw new CommandFault(node + " is a container; edit the node above it, or one child at " + node + "/KEY");
+        }
+        String canonical = place.path().toString();
+        return EditedFile.create(
+                terminal().temporaryFolder(),
+                format(),
+                new EditHeader(canonical, head.branch(), head.commit().id().toString(), null),
+                tree.json().whole(head.get(canonical, -1), format()),
+                this::noteKept);
+    }
+
+    private Format format() {
+        return format != null ? format : resumed == null ? Format.JSON : Format.ofFile(resumed);
+    }
+
+    private EditedFile resume(String name, String chosen) {
+        EditedFile earlier = EditedFile.resume(name, format(), this::noteKept);
+        String branch = earlier.header().branch();
+        if (!branch.equals(chosen)) {
+            throw usage("the text in " + name + " is for another branch; add --branch " + Arguments.quoted(branch));
+        }
+        return earlier;
+    }
+
+    private void noteKept(String name) {
+        String branch = namedBranch();
+        String message = message();
+        note("your text is kept in " + name + "; continue with: "
+                + nextCommand("edit --resume " + Arguments.quoted(name)
+                        + (branch == null ? "" : " --branch " + Arguments.quoted(branch))
+                        + (message == null ? "" : " -m " + Arguments.quoted(message))));
+    }
+
+    @Override
+    protected String conflictAdvice() {
+        return TakeOption.ADVICE;
+    }
+}

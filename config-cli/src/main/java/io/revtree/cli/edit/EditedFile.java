@@ -1,0 +1,219 @@
+package io.revtree.cli.edit;
+
+import io.revtree.cli.format.Format;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.TextInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Temporary file in which a user edits a node, below an {@link EditHeader}. The file is deleted when its text is committed, or when the
+ * user has typed nothing. Otherwise it stays, and the user is told its name.
+ *
+ * <p>JSON has no comments, and the editor can be a program such as jq. So the header of JSON waits in a second file while the editor is
+ * open, unless it has a problem to show.
+ */
+final class EditedFile implements AutoCloseable {
+
+    private static final String HEADER_SPACE = "\n".repeat(EditHeader.LINES);
+
+    private final Path file;
+    private final Format format;
+    private final Consumer<String> kept;
+
+    /** Does what {@link #close} does when the process is ended from outside. The editor may still save its text, so it writes nothing. */
+    private final Thread hook = new Thread(this::leave, "revtree-edited-file");
+
+    private volatile EditHeader header;
+
+    /** The text as the user last got it, without spaces at its end; null if it is from an earlier command. */
+    private volatile @Nullable String shown;
+
+    /** True if the text is no longer needed. */
+    private volatile boolean discarded;
+
+    private EditedFile(Path file, Format format, EditHeader header, Consumer<String> kept) {
+        this.file = file;
+        this.format = format;
+        this.header = header;
+        this.kept = kept;
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    /**
+     * Creates a file for a text.
+     *
+     * @param folder where to put the file
+     * @param kept called with the name of the file if it stays
+     */
+    static EditedFile create(Path folder, Format format, EditHeader header, String text, Consumer<String> kept) {
+        EditedFile created;
+        try {
+            created = new EditedFile(Files.createTempFile(folder, "revtree-", "." + format), format, header, kept);
+        } catch (IOException e) {
+            throw new CommandFault("no temporary file can be written: " + e.getMessage(), e);
+        }
+        try {
+            created.show(header, text);
+            return created;
+        } catch (CommandFault e) {
+            created.discard();
+            created.close();
+            throw e;
+        }
+    }
+
+    /** Continues with a file that an earlier command left. */
+    static EditedFile resume(String name, Format format, Consumer<String> kept) {
+        Path file = Path.of(name);
+        EditHeader header = EditHeader.parse(read(file));
+        if (header == null && Files.exists(headerFile(file))) {
+            header = EditHeader.parse(read(headerFile(file)));
+        }
+        if (header == null) {
+            throw new CommandFault(name + " does not begin with the comment lines of revtree edit, which say where its"
+                    + " text belongs; import can take a file without them");
+        }
+        return new EditedFile(file, format, header, kept);
+    }
+
+    private static Path headerFile(Path file) {
+        return Path.of(file + ".header");
+    }
+
+    Format format() {
+        return format;
+    }
+
+    EditHeader header() {
+        return header;
+    }
+
+    /** Returns the problem that this command has found in the text; null if there is none. */
+    private @Nullable String problem() {
+        return shown == null ? null : header.problem();
+    }
+
+    /**
+     * Lets the user edit the file.
+     *
+     * @return the text, with an empty line for each line of the header, so that faults have the line numbers of the file; null if there
+     *     is nothing to commit
+     * @throws CommandFault if the editor failed, or did not change a text that has a problem
+     */
+    @Nullable
+    String edit(TextEditor editor) {
+        String problem = problem();
+        if (format == Format.JSON && problem == null) {
+            write(headerFile(file), header.format());
+            // The line that an earlier command named stays where it was.
+            write(file, (header.problem() == null ? "" : HEADER_SPACE) + text());
+        }
+        editor.open(file);
+        String text = Files.exists(file) ? text() : "";
+        if (!text.isBlank() && !text.stripTrailing().equals(shown)) {
+            return HEADER_SPACE + text;
+        }
+        if (text.isBlank() || problem == null) {
+            discard();
+        }
+        if (problem == null) {
+            return null;
+        }
+        throw new CommandFault("nothing was committed: " + problem);
+    }
+
+    /** Returns the text without the header. Its end stays as it is, because it can be part of a block of YAML. */
+    private String text() {
+        return EditHeader.remove(read(file).replaceAll("\r\n?", "\n"));
+    }
+
+    private static String read(Path file) {
+        return TextInput.read(file.toString(), InputStream.nullInputStream());
+    }
+
+    /** Shows a problem on top of the text that the user typed. */
+    void showProblem(String problem) {
+        show(header.with(problem), text());
+    }
+
+    /** Replaces the header and the text. */
+    void show(EditHeader newHeader, String text) {
+        writeWithHeader(newHeader, text);
+        header = newHeader;
+        shown = text.stripTrailing();
+    }
+
+    private void writeWithHeader(EditHeader newHeader, String text) {
+        write(file, newHeader.format() + text + (text.endsWith("\n") ? "" : "\n"));
+        boolean unused = delete(headerFile(file));
+    }
+
+    /** Replaces a file as a whole, so that a full disk loses nothing. */
+    private static void write(Path file, String content) {
+        try {
+            Path next = Files.createTempFile(file.toAbsolutePath().getParent(), "revtree-", ".new");
+            try {
+                Files.writeString(next, content);
+                Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+            } finally {
+                Files.deleteIfExists(next);
+            }
+        } catch (IOException e) {
+            throw new CommandFault(file + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    /** Deletes a file, and returns whether it is gone. */
+    private static boolean delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Lets the file be deleted, because its text is committed or not wanted. */
+    void discard() {
+        discarded = true;
+    }
+
+    @Override
+    public void close() {
+        try {
+            boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            return; // The process is ending, and the hook is running.
+        }
+        if (isNeeded() && Files.exists(headerFile(file))) {
+            try {
+                writeWithHeader(header, text());
+            } catch (CommandFault e) {
+                // Both files stay, and a later command finds both.
+            }
+        }
+        leave();
+    }
+
+    private void leave() {
+        if (isNeeded() || !delete(file)) {
+            kept.accept(file.toString());
+        } else {
+            boolean unused = delete(headerFile(file));
+        }
+    }
+
+    private boolean isNeeded() {
+        try {
+            return !discarded && (problem() != null || !text().stripTrailing().equals(shown));
+        } catch (CommandFault e) {
+            return true;
+        }
+    }
+}

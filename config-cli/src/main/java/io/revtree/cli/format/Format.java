@@ -1,0 +1,42 @@
+package io.revtree.cli.format;
+
+import io.revtree.cli.yaml.YamlText;
+import io.revtree.json.JsonSource;
+import java.util.Locale;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** The syntax in which commands read and print nodes: JSON or YAML. */
+public enum Format {
+    JSON,
+    YAML;
+
+    /** Returns the format that the ending of a file name says; JSON for names without a known one. */
+    public static Format ofFile(String file) {
+        String name = file.toLowerCase(Locale.ROOT);
+        return name.endsWith(".yaml") || name.endsWith(".yml") ? YAML : JSON;
+    }
+
+    /** Returns the value in a text of this format. */
+    public JsonSource source(String text) {
+        return this == YAML ? new YamlText(text) : JsonSource.ofJson(text);
+    }
+
+    /** Returns the name that users write. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads the value of an option. */
+    public static final class Converter implements ITypeConverter<Format> {
+        @Override
+        public Format convert(String text) {
+            return switch (text.toLowerCase(Locale.ROOT)) {
+                case "json" -> JSON;
+                case "yaml", "yml" -> YAML;
+                default -> throw new TypeConversionException("'" + text + "' is neither json nor yaml");
+            };
+        }
+    }
+}

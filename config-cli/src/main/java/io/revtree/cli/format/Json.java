@@ -1,0 +1,93 @@
+package io.revtree.cli.format;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.yaml.YamlWriter;
+import io.revtree.json.ChangeLines;
+import io.revtree.json.FieldValues;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
+import org.jspecify.annotations.Nullable;
+
+/** Converts messages and single fields between protobuf and the JSON that commands read and print. Immutable. */
+public final class Json {
+
+    private final JsonCodec codec;
+
+    /** Creates a converter for the messages that a codec knows. */
+    public Json(JsonCodec codec) {
+        this.codec = codec;
+    }
+
+    /** Returns a message on several lines, for people to read. */
+    public String pretty(Message message, Format format) {
+        return format == Format.YAML ? yaml(message, false) : codec.pretty(message);
+    }
+
+    /** Returns a message on several lines, for {@link #parseWhole} to read. */
+    public String whole(Message message, Format format) {
+        return format == Format.YAML ? yaml(message, true) : codec.whole(message);
+    }
+
+    private String yaml(Message message, boolean whole) {
+        YamlWriter yaml = new YamlWriter();
+        codec.write(message, whole, yaml);
+        return yaml.toString();
+    }
+
+    /** Returns a message as one element of a YAML list. */
+    public String yamlElement(Message message) {
+        YamlWriter yaml = new YamlWriter();
+        yaml.beginArray();
+        codec.write(message, false, yaml);
+        yaml.endArray();
+        return yaml.toString();
+    }
+
+    /** Returns a message as JSON on one line. */
+    public String line(Message message) {
+        return codec.line(message);
+    }
+
+    /** Returns the value of a field on one line, as {@link FieldValues#value} does. */
+    public String value(@Nullable Message message, String fieldPath) {
+        return new FieldValues(codec).value(message, fieldPath);
+    }
+
+    /** Returns a printer of changes. */
+    public ChangeLines changeLines(Output out) {
+        return new ChangeLines(codec, out.style(), out::line);
+    }
+
+    /**
+     * Reads a message.
+     *
+     * @param name the name of the source, for error messages
+     * @throws CommandFault if the text is not JSON of this type; its message names the line and the field
+     */
+    public Message parse(JsonSource text, Descriptor type, String name) {
+        try {
+            return codec.read(text, type);
+        } catch (InvalidJsonException e) {
+            throw new CommandFault(name + ", " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads a message as {@link #parse} does. All required fields must be set. */
+    public Message parseWhole(JsonSource text, Descriptor type, String name) {
+        try {
+            return codec.readWhole(text, type);
+        } catch (InvalidJsonException e) {
+            throw new CommandFault(name + ", " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the field with a proto name or JSON name, or null if there is none. */
+    public @Nullable FieldDescriptor field(Descriptor type, String name) {
+        return codec.field(type, name);
+    }
+}

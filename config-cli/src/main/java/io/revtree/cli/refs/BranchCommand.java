@@ -1,0 +1,111 @@
+package io.revtree.cli.refs;
+
+import io.revtree.DeletedBranch;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Style;
+import io.revtree.service.TreeService;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.value.Arguments;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code branch} command, which creates, deletes and lists branches. */
+@Command(
+        name = "branch",
+        description = {
+            "Create, delete or list branches.",
+            "Without arguments, print each branch with its newest commit. Creating and deleting a branch print"
+                    + " nothing.",
+            "With --deleted, print each deleted branch whose newest commit still exists, and at the end of the line the"
+                    + " command that brings the branch back.",
+            "The option --branch makes other commands work on a branch."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree branch rollout",
+            "  revtree set /devices/olt-01 vlan=7 --branch rollout",
+            "  revtree branch -d rollout"
+        })
+public final class BranchCommand extends ServiceCommand {
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The name of the new branch.")
+    private @Nullable String name;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "REV",
+            description = "The commit to start from; by default the newest one of --branch.")
+    private @Nullable String rev;
+
+    @Option(
+            names = "-d",
+            paramLabel = "BRANCH",
+            description = "Delete this branch. It can be brought back for an hour; --deleted shows how.")
+    private @Nullable String deleted;
+
+    @Option(names = "--deleted", description = "Print the deleted branches that can be brought back.")
+    private boolean listsDeleted;
+
+    @Override
+    protected void run(Output out) {
+        if (deleted != null && name != null) {
+            throw usage("give either the name of a new branch or -d");
+        }
+        if (listsDeleted) {
+            if (deleted != null || name != null) {
+                throw usage("--deleted only prints branches; leave out their names");
+            }
+            try (TreeConnection tree = openToRead()) {
+                printDeleted(tree.service(), out);
+            }
+            return;
+        }
+        try (TreeConnection tree = deleted == null && name == null ? openToRead() : openToWrite()) {
+            TreeService service = tree.service();
+            if (deleted != null && deleted.equals(tree.branch())) {
+                throw new CommandFault(
+                        "'" + deleted + "' is the branch that this command works on; choose another one with --branch");
+            }
+            if (deleted != null) {
+                service.deleteRef(RefKind.BRANCH, deleted, RefCondition.NONE);
+            } else if (name == null) {
+                service.refs(RefKind.BRANCH)
+                        .forEach((branch, commit) -> out.line(branch + "\t" + CommitLines.line(commit, out.style())));
+            } else if (service.refs(RefKind.TAG).containsKey(name)) {
+                throw new CommandFault(
+                        "'" + name + "' is a tag, and a branch cannot have the same name; choose another name");
+            } else {
+                service.setRef(RefKind.BRANCH, name, rev == null ? tree.branch() : rev, RefCondition.NONE);
+            }
+        }
+    }
+
+    private void printDeleted(TreeService service, Output out) {
+        Set<String> taken = new HashSet<>(service.refs(RefKind.BRANCH).keySet());
+        taken.addAll(service.refs(RefKind.TAG).keySet());
+        service.deletedBranches().forEach(branch -> out.line(line(branch, taken, out.style())));
+    }
+
+    private String line(DeletedBranch branch, Set<String> taken, Style style) {
+        String free = branch.name();
+        for (int i = 2; taken.contains(free); i++) {
+            free = branch.name() + "-" + i;
+        }
+        return String.join(
+                "\t",
+                branch.name(),
+                CommitLines.line(branch.commit(), style),
+                nextCommand("branch " + Arguments.quoted(free) + " " + CommitLines.shortId(branch.commit())));
+    }
+}

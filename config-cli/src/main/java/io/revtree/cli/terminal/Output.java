@@ -1,0 +1,81 @@
+package io.revtree.cli.terminal;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Writes lines in UTF-8 that end with a line feed on every platform. Not thread-safe. */
+public final class Output {
+
+    /** Control characters that JSON may contain as they are. Some terminals obey them like an escape character. */
+    private static final Pattern CONTROL = Pattern.compile("[\\x7f-\\x9f]");
+
+    private final Writer writer;
+    private final Style style;
+
+    public Output(OutputStream stream) {
+        this(stream, Style.PLAIN);
+    }
+
+    public Output(OutputStream stream, Style style) {
+        this.writer = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
+        this.style = style;
+    }
+
+    /** Returns how the lines are to look. */
+    public Style style() {
+        return style;
+    }
+
+    public void line(String line) {
+        try {
+            writer.write(CONTROL.matcher(line)
+                    .replaceAll(control ->
+                            "\\\\u%04x".formatted((int) control.group().charAt(0))));
+            writer.write('\n');
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    public void flush() {
+        try {
+            writer.flush();
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private static RuntimeException failed(IOException e) {
+        String reason = String.valueOf(e.getMessage());
+        // The JDK has no type for this: "Broken pipe" on Linux and macOS, "The pipe is being closed" on Windows.
+        return reason.toLowerCase(Locale.ROOT).contains("pipe")
+                ? new ReaderGoneException()
+                : new NotWrittenException("the results cannot be written: " + reason, e);
+    }
+
+    /** Thrown when stdout takes no more results, as on a full disk. */
+    public static final class NotWrittenException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        NotWrittenException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** Thrown when the reader of stdout has closed the pipe, as {@code head} does. This is not an error. */
+    public static final class ReaderGoneException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        ReaderGoneException() {
+            super("the reader of the results closed the pipe");
+        }
+    }
+}

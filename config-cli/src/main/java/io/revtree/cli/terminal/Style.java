@@ -1,0 +1,115 @@
+package io.revtree.cli.terminal;
+
+import io.revtree.json.ChangeLines;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Colours and time format of the output of commands. A person at a terminal gets colours and relative times; pipes and
+ * files get plain text. Immutable.
+ */
+public final class Style implements ChangeLines.Highlighter {
+
+    /** Style without colours and relative times. */
+    static final Style PLAIN = new Style(false, null);
+
+    /** Widest relative time in practice, such as {@code 59 minutes ago}. */
+    private static final int AGE_CHARS = 14;
+
+    private final boolean colored;
+    private final @Nullable Instant now;
+
+    /** The values of the option {@code --color}. */
+    public enum Coloring {
+        ALWAYS,
+        NEVER,
+        AUTO
+    }
+
+    private enum Unit {
+        YEAR(Duration.ofDays(365)),
+        MONTH(Duration.ofDays(30)),
+        DAY(Duration.ofDays(1)),
+        HOUR(Duration.ofHours(1)),
+        MINUTE(Duration.ofMinutes(1)),
+        SECOND(Duration.ofSeconds(1));
+
+        private final Duration length;
+
+        Unit(Duration length) {
+            this.length = length;
+        }
+    }
+
+    private Style(boolean colored, @Nullable Instant now) {
+        this.colored = colored;
+        this.now = now;
+    }
+
+    /** Returns the style for the results of a command. */
+    public static Style of(Terminal terminal, Coloring coloring) {
+        boolean auto = terminal.hasReader()
+                && terminal.environment().getOrDefault("NO_COLOR", "").isEmpty();
+        return new Style(
+                coloring == Coloring.ALWAYS || (coloring == Coloring.AUTO && auto),
+                terminal.hasReader() ? Instant.now() : null);
+    }
+
+    @Override
+    public String added(String text) {
+        return colored("32", text);
+    }
+
+    @Override
+    public String removed(String text) {
+        return colored("31", text);
+    }
+
+    /** Returns a text in the colour of commit ids. */
+    public String id(String text) {
+        return colored("33", text);
+    }
+
+    @Override
+    public String place(String text) {
+        return colored("36", text);
+    }
+
+    /** Returns a text in the colour of conflicts. */
+    public String conflict(String text) {
+        return colored("1;31", text);
+    }
+
+    private String colored(String code, String text) {
+        return colored ? "\u001b[" + code + "m" + text + "\u001b[m" : text;
+    }
+
+    /** Returns a moment as a column of a line: relative to now for a person, otherwise exact. */
+    public String time(Instant time) {
+        String age = age(time);
+        return age == null ? time.toString() : column(age, AGE_CHARS);
+    }
+
+    /** Returns a text that is padded to the width of its column for a person. */
+    public String column(String text, int chars) {
+        return now == null ? text : text + " ".repeat(Math.max(0, chars - text.length()));
+    }
+
+    /** Returns how long ago a moment was, as {@code 3 minutes ago}; null in plain text. */
+    public @Nullable String age(Instant time) {
+        return now == null ? null : age(Duration.between(time, now));
+    }
+
+    /** Returns a time in the largest unit of which there are at least two. */
+    static String age(Duration age) {
+        for (Unit unit : Unit.values()) {
+            long count = age.dividedBy(unit.length);
+            if (count >= 2) {
+                return count + " " + unit.name().toLowerCase(Locale.ROOT) + "s ago";
+            }
+        }
+        return "just now";
+    }
+}

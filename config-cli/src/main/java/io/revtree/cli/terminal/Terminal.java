@@ -1,0 +1,108 @@
+package io.revtree.cli.terminal;
+
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The streams and environment variables that a command uses.
+ *
+ * @param in stdin
+ * @param out stdout, for results alone
+ * @param err stderr, for errors, notes and progress
+ * @param environment the environment variables
+ * @param progressInterval the time between two lines of progress from a long command
+ * @param interactive whether stdout is a terminal
+ */
+public record Terminal(
+        InputStream in,
+        OutputStream out,
+        OutputStream err,
+        Map<String, String> environment,
+        Duration progressInterval,
+        boolean interactive) {
+
+    private static final Path STDOUT = Path.of("/proc/self/fd/1");
+    private static final Pattern DEVICE = Pattern.compile(".*/(pts/\\d+|tty\\w*|console)");
+
+    public Terminal(InputStream in, OutputStream out, OutputStream err, Map<String, String> environment) {
+        this(in, out, err, environment, Duration.ofSeconds(2), false);
+    }
+
+    /** Returns the terminal of this process. */
+    public static Terminal ofProcess() {
+        return new Terminal(
+                System.in,
+                new FileOutputStream(FileDescriptor.out),
+                new FileOutputStream(FileDescriptor.err),
+                System.getenv(),
+                Duration.ofSeconds(2),
+                isStdoutTerminal());
+    }
+
+    /** Returns a terminal with another stdout, which is not interactive, and other environment variables. */
+    public Terminal with(OutputStream otherOut, Map<String, String> otherEnvironment) {
+        return new Terminal(in, otherOut, err, otherEnvironment, progressInterval, false);
+    }
+
+    /** Prints one line on stderr. */
+    public void errorLine(String line) {
+        Output lines = new Output(err);
+        lines.line(line);
+        lines.flush();
+    }
+
+    /** Returns the value of a variable; null if it is unset or empty. */
+    public @Nullable String variable(String name) {
+        String value = environment.get(name);
+        return value == null || value.isEmpty() ? null : value;
+    }
+
+    /** Returns the command by which the user has started this program. */
+    public String command() {
+        return environment.getOrDefault("REVTREE_COMMAND", "revtree");
+    }
+
+    /** Returns the folder for temporary files. */
+    public Path temporaryFolder() {
+        return Path.of(environment.getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+    }
+
+    /** Returns whether a person reads the results: stdout is a terminal that can do more than print lines. */
+    public boolean hasReader() {
+        return interactive
+                && environment.getOrDefault("CI", "").isEmpty()
+                && !environment.getOrDefault("TERM", "dumb").equals("dumb");
+    }
+
+    private static boolean isStdoutTerminal() {
+        try {
+            // Linux tells this for stdout alone, and in a tenth of the time that the JDK needs for a Console.
+            return DEVICE.matcher(Files.readSymbolicLink(STDOUT).toString()).matches();
+        } catch (IOException | UnsupportedOperationException e) {
+            return isConsoleTerminal();
+        }
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // It is null on older JDKs; on newer ones, isTerminal tells.
+    private static boolean isConsoleTerminal() {
+        Console console = System.console();
+        if (console == null) {
+            return false;
+        }
+        try {
+            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException e) {
+            return true; // Before JDK 22, there is no Console without a terminal.
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.revtree.cli.terminal;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+
+/** Phrases that several messages of the command line share, and forms that several options have. */
+public final class Text {
+
+    /** The ages up to which commits can be kept. */
+    public static final String AGES = "from 0s to a thousand years";
+
+    private Text() {}
+
+    /** Returns a number with its noun in the singular or plural. */
+    public static String count(long number, String one, String many) {
+        return number + " " + (number == 1 ? one : many);
+    }
+
+    /** Returns a text from a user on one line, without control characters that a terminal would obey. */
+    public static String plain(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
+    }
+
+    /** Returns the reason of a failure to read a file. */
+    public static String reason(IOException e) {
+        return e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
+    }
+
+    /**
+     * Parses a whole number of days, hours, minutes or seconds, such as {@code 30d}.
+     *
+     * @throws NumberFormatException if the text is something else
+     */
+    public static Duration duration(String text) {
+        try {
+            long number = Long.parseLong(text.substring(0, Math.max(0, text.length() - 1)));
+            return switch (text.charAt(text.length() - 1)) {
+                case 'd' -> Duration.ofDays(number);
+                case 'h' -> Duration.ofHours(number);
+                case 'm' -> Duration.ofMinutes(number);
+                case 's' -> Duration.ofSeconds(number);
+                default -> throw new NumberFormatException(text);
+            };
+        } catch (ArithmeticException e) {
+            throw new NumberFormatException(text);
+        }
+    }
+}

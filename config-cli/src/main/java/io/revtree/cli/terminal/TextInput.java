@@ -1,0 +1,70 @@
+package io.revtree.cli.terminal;
+
+import io.revtree.json.TextPosition;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads the text of a file or of stdin, which must be in UTF-8 or UTF-16 and at most 64 MiB long. */
+public final class TextInput {
+
+    /** The largest input in bytes, which is also the limit of a deep read. */
+    public static final int BYTES_MAX = 64 << 20;
+
+    private TextInput() {}
+
+    /** Returns the text of a file, or of stdin if the name is {@code -}. */
+    public static String read(String file, InputStream stdin) {
+        if (file.equals("-")) {
+            return read(stdin, "stdin");
+        }
+        try (InputStream content = Files.newInputStream(Path.of(file))) {
+            return read(content, file);
+        } catch (IOException e) {
+            throw new CommandFault(file + " cannot be read: " + Text.reason(e), e);
+        }
+    }
+
+    private static String read(InputStream stream, String name) {
+        try {
+            byte[] bytes = stream.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new CommandFault(
+                        name + " is over " + (BYTES_MAX >> 20) + " MiB; import it in parts, each with --at-path");
+            }
+            return decoded(bytes, name);
+        } catch (IOException e) {
+            throw new CommandFault(name + " cannot be read: " + Text.reason(e), e);
+        }
+    }
+
+    /** Returns a text, or refuses it with the place of the first character that no editor meant. */
+    private static String decoded(byte[] bytes, String name) {
+        Encoding encoding = Encoding.of(bytes);
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(encoding.markLength());
+        CharBuffer out = CharBuffer.allocate(in.remaining());
+        CoderResult result = encoding.charset().newDecoder().decode(in, out, true);
+        out.flip();
+        if (result.isError()) {
+            String stranger = new String(bytes, in.position(), 1, Charset.forName("windows-1252"));
+            throw new CommandFault(name + ", " + TextPosition.of(out, out.length()) + ": not " + encoding.charset()
+                    + (encoding.charset().equals(StandardCharsets.UTF_8)
+                            ? ", but perhaps " + stranger + " in an older encoding"
+                            : "")
+                    + "; save the text as UTF-8");
+        }
+        String text = out.toString();
+        int nul = text.indexOf('\0');
+        if (nul >= 0) {
+            throw new CommandFault(
+                    name + ", " + TextPosition.of(text, nul) + ": a NUL character, which no text has; remove it");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,60 @@
+package io.revtree.cli.write;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.json.JsonSource;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Edit;
+import io.revtree.service.value.Assignments;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code add} command, which adds a child to a container. */
+@Command(
+        name = "add",
+        description = "Add a child to a container, and print the id of the commit.",
+        footer = {
+            "",
+            "Examples:",
+            "  revtree add /devices id=onu-99 kind=ONU vlan=12",
+            "  revtree add /devices/olt-01/ports --json '{\"port_no\": 9, \"label\": \"spare\"}'"
+        })
+public final class AddCommand extends FieldsCommand {
+
+    @Parameters(index = "0", paramLabel = "CONTAINER", description = "The container.")
+    private String container = "";
+
+    @Override
+    Edit edit(List<String> assignments, TreeConnection tree) {
+        Message empty = DynamicMessage.getDefaultInstance(type(tree.head()));
+        return add(Assignments.toSet(assignments, empty, tree.service().codec()).message());
+    }
+
+    @Override
+    Edit edit(JsonSource object, String name, TreeConnection tree) {
+        return add(tree.json().parse(object, type(tree.head()), name));
+    }
+
+    private Descriptor type(TreeState state) {
+        ConfigPath path = ConfigPath.parse(container);
+        if (!path.isRoot() && state.place(path.above().toString()).isContainer()) {
+            throw new CommandFault(container + " is not a container; add the child to " + path.above()
+                    + ", with its key among the fields");
+        }
+        return state.place(container).type();
+    }
+
+    private Edit add(Message child) {
+        List<String> missing = child.findInitializationErrors();
+        if (!missing.isEmpty()) {
+            throw new CommandFault(container + ": the new child lacks required fields: " + String.join(", ", missing)
+                    + "; give each of them a value");
+        }
+        return new Edit.Add(container, child, true);
+    }
+}

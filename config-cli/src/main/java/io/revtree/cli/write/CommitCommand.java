@@ -1,0 +1,160 @@
+package io.revtree.cli.write;
+
+import io.revtree.Commit;
+import io.revtree.ConfigPreview;
+import io.revtree.MergeConflictException;
+import io.revtree.RuleViolationException;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.Violation;
+import io.revtree.cli.command.Author;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.format.ConflictLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.WriteOptions;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that makes one commit and prints its id, or with {@code --dry-run} prints what the commit would change. */
+public abstract class CommitCommand extends ServiceCommand {
+
+    private static final int TYPED_MAX = 200;
+
+    @Option(
+            names = {"-m", "--message"},
+            paramLabel = "TEXT",
+            description = "The message of the commit; by default the command, without values.")
+    private @Nullable String message;
+
+    @Mixin
+    private Author author = new Author();
+
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Commit nothing; print what the commit would change, as diff does, its conflicts and violations, and on stderr the id of the change.")
+    private boolean dryRun;
+
+    @Mixin
+    private ExpectOption expect = new ExpectOption();
+
+    /** Creates a command, whose options picocli sets. */
+    protected CommitCommand() {}
+
+    @Override
+    protected final boolean isPaged() {
+        return dryRun;
+    }
+
+    /** Returns whether nothing is to be committed. */
+    protected final boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Returns the value of {@code -m}. */
+    protected final @Nullable String message() {
+        return message;
+    }
+
+    /** Opens the tree for the commit. */
+    protected final TreeConnection open() {
+        return openToCommit(author, dryRun);
+    }
+
+    /**
+     * Returns the options of the commit.
+     *
+     * @param otherwise the message unless the user gave one; null for that of the service
+     * @param isCounted whether the outcome of a commit must have the number of its changes
+     */
+    protected final WriteOptions options(@Nullable String otherwise, Choices choices, boolean isCounted) {
+        int changesMax = dryRun ? Integer.MAX_VALUE : isCounted ? 1 : 0;
+        return new WriteOptions(message == null ? otherwise : message, dryRun, expect.id(), choices, changesMax, null);
+    }
+
+    /**
+     * Returns the command with its arguments, to be the message of a commit. Of fields it has only the names, because a
+     * message can outlive a value, which may be a secret. It has at most 200 characters.
+     */
+    final String typed() {
+        String text = spec().positionalParameters().stream()
+                .flatMap(argument -> argument.originalStringValues().stream())
+                .map(value -> " " + Text.plain(value.startsWith("/") ? value : value.split("=", 2)[0]))
+                .collect(Collectors.joining("", spec().name(), ""));
+        return text.codePointCount(0, text.length()) <= TYPED_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, TYPED_MAX - 1)) + "…";
+    }
+
+    /** Returns the remedy for conflicts, as a sentence without a full stop. */
+    protected String conflictAdvice() {
+        return "Give both sides the same values there, and try again";
+    }
+
+    /** Makes a write, and prints its outcome or the reasons of its refusal. */
+    protected final void commit(TreeConnection tree, Output out, Supplier<Outcome> write) {
+        try {
+            print(write.get(), tree, out);
+        } catch (MergeConflictException e) {
+            int count = new ConflictLines(tree.json(), out).print(e.conflicts());
+            out.flush();
+            throw new CommandFault(
+                    Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictAdvice(), e);
+        } catch (RuleViolationException e) {
+            print(e.violations(), out);
+            int listed = e.violations().size();
+            throw new CommandFault(
+                    Text.count(e.violationCount(), "violation", "violations")
+                            + (listed < e.violationCount() ? ", of which the first " + listed + " are printed" : "")
+                            + "; nothing was committed",
+                    e);
+        } catch (UnexpectedChangeException e) {
+            ConfigPreview now = e.preview();
+            now.changes().forEach(tree.json().changeLines(out)::print);
+            print(now.violations(), out);
+            ExpectOption.tell(now.changeId(), terminal());
+            throw e;
+        }
+    }
+
+    private void print(Outcome outcome, TreeConnection tree, Output out) {
+        Commit commit = outcome.commit();
+        if (commit != null) {
+            landed("commit " + commit.id() + " was made");
+            out.line(commit.id().toString());
+        } else if (dryRun) {
+            printPreview(outcome, tree, out);
+        } else {
+            note("nothing changed");
+        }
+    }
+
+    private void printPreview(Outcome preview, TreeConnection tree, Output out) {
+        // The id comes first, since a pager or a closed pipe may end the command before its last change.
+        ExpectOption.tell(preview.changeId(), terminal());
+        preview.changes().shown().forEach(tree.json().changeLines(out)::print);
+        if (!preview.conflicts().isEmpty()) {
+            throw new MergeConflictException(preview.conflicts());
+        }
+        if (!preview.violations().isEmpty()) {
+            throw new RuleViolationException(preview.violations(), preview.violationCount());
+        }
+        if (preview.changes().count() == 0) {
+            note("nothing would change");
+        }
+    }
+
+    private static void print(List<Violation> violations, Output out) {
+        violations.forEach(violation -> out.line(out.style().conflict("! " + Text.plain(violation.toString()))));
+        out.flush();
+    }
+}

@@ -1,0 +1,76 @@
+package io.revtree.cli.write;
+
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.terminal.TextInput;
+import io.revtree.json.JsonSource;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Write;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that takes a path, and values for fields as arguments, as JSON or YAML, or on stdin. */
+abstract class FieldsCommand extends WriteCommand {
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "FIELD=VALUE",
+            description = {
+                "A field and its value, such as vlan=7, config.log_level=DEBUG or labels.site=Faro, where labels is a map."
+                        + " Dots lead into free JSON too: values.image.tag=v1."
+                        + " Write lists, whole maps and messages as JSON. The value null clears a field, except for a text field.",
+                "Without fields, --json and --yaml, the command reads an object from stdin."
+            })
+    private List<String> arguments = List.of();
+
+    @Option(
+            names = "--json",
+            paramLabel = "JSON",
+            description =
+                    "A JSON object with the fields. The value null clears a field; a message in it is replaced as a whole.")
+    private @Nullable String json;
+
+    @Option(names = "--yaml", paramLabel = "YAML", description = "The same as a YAML mapping.")
+    private @Nullable String yaml;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            converter = Format.Converter.class,
+            description = "The format of stdin: json or yaml; by default json.")
+    private Format format = Format.JSON;
+
+    @Override
+    final Request prepare() {
+        int sources = (arguments.isEmpty() ? 0 : 1) + (json == null ? 0 : 1) + (yaml == null ? 0 : 1);
+        if (sources > 1) {
+            throw usage("give either FIELD=VALUE, --json or --yaml");
+        }
+        if (!arguments.isEmpty()) {
+            return tree -> Write.Edits.of(edit(arguments, tree));
+        }
+        if (json != null) {
+            return request(Format.JSON.source(json), "--json");
+        }
+        return yaml != null
+                ? request(Format.YAML.source(yaml), "--yaml")
+                : request(format.source(TextInput.read("-", terminal().in())), "stdin");
+    }
+
+    private Request request(JsonSource object, String name) {
+        return tree -> Write.Edits.of(edit(object, name, tree));
+    }
+
+    /** Returns the edit for arguments of the form {@code FIELD=VALUE}. */
+    abstract Edit edit(List<String> assignments, TreeConnection tree);
+
+    /**
+     * Returns the edit for an object with the fields.
+     *
+     * @param name the name of the source, for error messages
+     */
+    abstract Edit edit(JsonSource object, String name, TreeConnection tree);
+}

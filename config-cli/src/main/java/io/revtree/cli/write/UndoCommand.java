@@ -1,0 +1,67 @@
+package io.revtree.cli.write;
+
+import io.revtree.Commit;
+import io.revtree.ShiftedElementException;
+import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.Arguments;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code undo} command, which takes back the newest change of a subtree. */
+@Command(
+        name = "undo",
+        description = {
+            "Take back what the newest commit that changed a place did there, and print the id of the new commit.",
+            "A note on stderr names the commit that is taken back. What it did elsewhere stays. Another undo goes one"
+                    + " commit further back; to take back an undo, use revert."
+        },
+        footer = {"", "Examples:", "  revtree undo /devices/olt-01 --dry-run", "  revtree undo /devices/olt-01"})
+public final class UndoCommand extends WriteCommand {
+
+    @Parameters(
+            paramLabel = "PATH",
+            arity = "0..1",
+            description = "The node or container, with everything below it; by default the whole tree.")
+    private String path = "/";
+
+    @Override
+    protected void run(Output out) {
+        try {
+            super.run(out);
+        } catch (ShiftedElementException e) {
+            throw new CommandFault(
+                    path + ": the elements of " + e.container() + " have no keys and have changed their positions,"
+                            + " so this may be another element; take back the change of the list with "
+                            + nextCommand("undo " + Arguments.quoted(e.container())),
+                    e);
+        }
+    }
+
+    @Override
+    Request prepare() {
+        return tree -> new Write.Undo(path);
+    }
+
+    @Override
+    WriteOptions options() {
+        return options(null, Choices.NONE, true);
+    }
+
+    @Override
+    void explain(Outcome outcome) {
+        Commit undone = outcome.undone();
+        if (undone != null && outcome.kind() != Outcome.Kind.UNCHANGED) {
+            String subject = undone.message().lines().findFirst().orElse("");
+            note(Text.plain((isDryRun() ? "would take back " : "took back ")
+                    + Text.count(outcome.changes().count(), "change", "changes") + " by " + undone.author()
+                    + " in commit " + CommitLines.shortId(undone) + (subject.isEmpty() ? "" : ": " + subject)));
+        }
+    }
+}

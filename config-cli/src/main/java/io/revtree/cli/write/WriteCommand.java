@@ -1,0 +1,42 @@
+package io.revtree.cli.write;
+
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.Output;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+
+/** A command whose arguments translate to one {@link Write}. */
+abstract class WriteCommand extends CommitCommand {
+
+    @Override
+    protected void run(Output out) {
+        // Input is read first, because an open store keeps other processes from writing.
+        Request request = prepare();
+        WriteOptions options = options();
+        try (TreeConnection tree = open()) {
+            commit(tree, out, () -> {
+                Outcome outcome = tree.head().write(request.in(tree), options);
+                explain(outcome);
+                return outcome;
+            });
+        }
+    }
+
+    /** Reads the input of the command. */
+    abstract Request prepare();
+
+    /** The input of a command, which becomes a write once the schema is known. */
+    interface Request {
+        Write in(TreeConnection tree);
+    }
+
+    /** Returns the options of the write. */
+    WriteOptions options() {
+        return options(typed(), Choices.NONE, false);
+    }
+
+    /** Tells the user about an effect of the write that the arguments do not show. */
+    void explain(Outcome outcome) {}
+}

@@ -1,0 +1,142 @@
+package io.revtree.cli.yaml;
+
+import io.revtree.json.ForeignCharacter;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.TextPosition;
+import java.util.Iterator;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/** One pass of the YAML parser through a text, with its faults in plain words. Not thread-safe. */
+final class YamlEvents {
+
+    /** Maximum nesting depth, the same as in the JSON codec. */
+    private static final int DEPTH_MAX = 1000;
+
+    /**
+     * The parser copies the scalar that it is reading each time it fills its buffer. With a fixed number of fills, the time stays
+     * proportional to the length of the text.
+     */
+    private static final int BUFFER_FILLS = 32;
+
+    private static final int BUFFER_MIN = 1024;
+
+    private static final char NO_BREAK_SPACE = '\u00a0';
+
+    private final String text;
+    private final StreamReader reader;
+    private final Iterator<Event> events;
+    private int depth;
+
+    YamlEvents(String text) {
+        LoadSettings settings = LoadSettings.builder()
+                .setCodePointLimit(Integer.MAX_VALUE)
+                .setBufferSize(Math.max(BUFFER_MIN, text.length() / BUFFER_FILLS))
+                .setVersionFunction(version -> version)
+                .build();
+        this.text = text;
+        this.reader = new StreamReader(settings, text);
+        this.events = new ParserImpl(settings, reader);
+    }
+
+    /** Returns where an event begins, for an error message. */
+    static String position(Event event) {
+        return position(event.getStartMark());
+    }
+
+    private static String position(Optional<Mark> mark) {
+        return mark.map(at -> new TextPosition(at.getLine() + 1, at.getColumn() + 1))
+                .orElse(new TextPosition(1, 1))
+                .toString();
+    }
+
+    /** Returns the exception for a problem at an event. */
+    static InvalidJsonException refused(Event event, String problem) {
+        return new InvalidJsonException(position(event), problem);
+    }
+
+    /** Refuses an event at which lists and mappings nest too deeply. */
+    static void checkDepth(int depth, Event event) {
+        if (depth > DEPTH_MAX) {
+            throw refused(event, "lists and mappings nest deeper than " + DEPTH_MAX);
+        }
+    }
+
+    /**
+     * Returns the next event. The last one is the end of the stream.
+     *
+     * @throws InvalidJsonException if the text is not YAML, or nests too deeply
+     */
+    Event next() {
+        Event event = parseNext();
+        if (event instanceof CollectionStartEvent) {
+            checkDepth(++depth, event);
+        } else if (event instanceof CollectionEndEvent) {
+            depth--;
+        }
+        return event;
+    }
+
+    private Event parseNext() {
+        try {
+            return events.next();
+        } catch (MarkedYamlEngineException e) {
+            Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
+            int space = noBreakSpace(mark.map(Mark::getLine).orElse(0));
+            throw new InvalidJsonException(
+                    space < 0 ? position(mark) : TextPosition.of(text, space).toString(),
+                    "not YAML: " + (space < 0 ? plain(e.getProblem()) : ForeignCharacter.problem(NO_BREAK_SPACE)),
+                    e);
+        } catch (ReaderException e) {
+            throw new InvalidJsonException(
+                    TextPosition.of(text, text.indexOf(e.getCodePoint())).toString(),
+                    "not YAML: " + ForeignCharacter.problem(e.getCodePoint()),
+                    e);
+        } catch (NumberFormatException e) {
+            // The parser takes the digits of an escape for an int.
+            throw new InvalidJsonException(
+                    position(reader.getMark()), "not YAML: no character has the number of this escape", e);
+        }
+    }
+
+    /**
+     * Returns where a no-break space is in a line or the one before; less than 0 if there is none. It looks like a space,
+     * but is part of a text.
+     */
+    private int noBreakSpace(int line) {
+        int start = 0;
+        for (int i = 1; i < line; i++) {
+            start = text.indexOf('\n', start) + 1;
+        }
+        int found = text.indexOf(NO_BREAK_SPACE, start);
+        return found >= 0 && text.substring(start, found).lines().count() <= 2 ? found : -1;
+    }
+
+    /** Says in plain words what the parser means by its most frequent problems. */
+    private static String plain(@Nullable String problem) {
+        if (problem == null) {
+            return "it cannot be read";
+        }
+        if (problem.contains("TAB")) {
+            return "a tab cannot indent a line; use spaces";
+        }
+        if (problem.startsWith("found unknown escape")) {
+            return problem + "; write two backslashes, or put the text into single quotes";
+        }
+        if (problem.startsWith("expected <block end>")) {
+            return "the indentation does not fit the lines above";
+        }
+        return problem.startsWith("mapping values are not allowed")
+                ? "no value can begin here; put a text that has a colon and a space into quotes"
+                : problem;
+    }
+}

@@ -1,0 +1,76 @@
+package io.revtree.cli.yaml;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.JsonSource;
+import io.revtree.json.TextPosition;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.events.Event;
+
+/** A YAML text as a JSON value. It must have one document, not counting empty ones. Not thread-safe. */
+public final class YamlText implements JsonSource {
+
+    private final String text;
+    private @Nullable YamlDocument document;
+
+    public YamlText(String text) {
+        this.text = text;
+    }
+
+    @Override
+    public JsonElement parse() {
+        return document().value();
+    }
+
+    @Override
+    public String positionOf(String place) {
+        return YamlPlace.find(place, events());
+    }
+
+    @Override
+    public JsonElement key(JsonObject object, String name) {
+        return document().key(object, name);
+    }
+
+    @Override
+    public boolean definesAnchor(JsonObject object, String name) {
+        return document().definesAnchor(object, name);
+    }
+
+    private YamlEvents events() {
+        return new YamlEvents(YamlEscapes.resolve(text));
+    }
+
+    private YamlDocument document() {
+        if (document == null) {
+            document = onlyDocument();
+        }
+        return document;
+    }
+
+    private YamlDocument onlyDocument() {
+        YamlEvents events = events();
+        YamlDocument only = null;
+        for (Event event = events.next(); event.getEventId() != Event.ID.StreamEnd; event = events.next()) {
+            if (event.getEventId() == Event.ID.DocumentStart) {
+                YamlDocument next = new YamlDocument(events, text.length());
+                if (next.isEmpty()) {
+                    continue;
+                }
+                if (only != null) {
+                    throw YamlEvents.refused(
+                            event, "a second document begins; save each document as a file of its own");
+                }
+                only = next;
+            }
+        }
+        if (only == null) {
+            throw new InvalidJsonException(
+                    new TextPosition(1, 1).toString(),
+                    (text.contains("#") ? "there is nothing but comments in it" : "it is empty")
+                            + "; write {} for a node without fields");
+        }
+        return only;
+    }
+}
