@@ -1,11 +1,11 @@
 package io.revtree.cli;
 
-import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;

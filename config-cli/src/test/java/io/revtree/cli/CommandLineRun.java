@@ -1,10 +1,10 @@
 package io.revtree.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFiles;
 import io.revtree.cli.terminal.Terminal;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.revtree.cli;
 
-import io.revtree.cli.command.StoreUrls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.cli.command.StoreUrls;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.revtree.cli;
 
-import io.revtree.cli.terminal.TextInput;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.revtree.cli.terminal.TextInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.revtree.cli;
 
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.Message;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.access.Network;
 import io.revtree.json.JsonCodec;
 import java.nio.charset.StandardCharsets;

@@ -49,9 +49,7 @@ class PackageOrderTest {
             "io.revtree.service.root.RootService");
 
     private static final List<JavaClass> CLASSES = new ClassFileImporter()
-                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                    .importPackages(CLI)
-                    .stream()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(CLI).stream()
                     .toList();
 
     private static List<Dependency> uses(Predicate<JavaClass> isTarget) {

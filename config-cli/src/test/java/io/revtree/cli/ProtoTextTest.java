@@ -1,7 +1,5 @@
 package io.revtree.cli;
 
-import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,8 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFiles;
 import io.revtree.schema.SchemaText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.revtree.cli;
 
-import io.revtree.cli.proto.Protoc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.cli.proto.Protoc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.revtree.cli;
 
-import io.revtree.cli.terminal.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,12 @@
 package io.revtree.cli;
 
-import io.revtree.cli.terminal.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
+import io.revtree.cli.terminal.Terminal;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.BufferedReader;

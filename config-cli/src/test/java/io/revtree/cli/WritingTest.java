@@ -1,8 +1,8 @@
 package io.revtree.cli;
 
-import io.revtree.cli.terminal.TextInput;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.cli.terminal.TextInput;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.revtree.cli.completion;
 
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.command.TreeAddress;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.request.RefKind;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.revtree.cli.read;
 
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.json.ChangeLines;
 import io.revtree.service.request.DiffRequest;

@@ -1,8 +1,8 @@
 package io.revtree.cli.read;
 
 import com.google.protobuf.Message;
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.TreeState;
 import org.jspecify.annotations.Nullable;

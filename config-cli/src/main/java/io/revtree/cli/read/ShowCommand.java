@@ -1,8 +1,8 @@
 package io.revtree.cli.read;
 
 import io.revtree.Commit;
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.FirstChanges;

@@ -2,8 +2,8 @@ package io.revtree.cli.read;
 
 import io.revtree.CommitId;
 import io.revtree.Registration;
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.EventLines;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.Output;

@@ -1,7 +1,7 @@
 package io.revtree.cli.refs;
 
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;

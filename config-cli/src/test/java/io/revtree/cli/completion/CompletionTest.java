@@ -1,8 +1,8 @@
 package io.revtree.cli.completion;
 
-import io.revtree.cli.CommandLineRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.cli.CommandLineRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

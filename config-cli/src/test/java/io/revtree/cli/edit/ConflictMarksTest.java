@@ -1,14 +1,14 @@
 package io.revtree.cli.edit;
 
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Struct;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.json.JsonCodec;
 import java.util.ArrayList;
 import java.util.Arrays;

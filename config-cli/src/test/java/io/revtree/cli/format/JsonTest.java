@@ -1,6 +1,5 @@
 package io.revtree.cli.format;
 
-import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.SourceContext;
 import com.google.protobuf.Type;
 import com.google.protobuf.UnknownFieldSet;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Match;

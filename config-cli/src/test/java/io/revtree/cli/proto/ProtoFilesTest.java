@@ -1,6 +1,5 @@
 package io.revtree.cli.proto;
 
-import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -11,6 +10,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.UnknownFieldSet;
+import io.revtree.cli.terminal.CommandFault;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.revtree.cli.terminal;
 
-import io.revtree.cli.CommandLineRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.cli.CommandLineRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,15 +1,15 @@
 package io.revtree.cli.yaml;
 
-import io.revtree.cli.CommandLineRun;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
+import io.revtree.cli.CommandLineRun;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.json.JsonCodec;

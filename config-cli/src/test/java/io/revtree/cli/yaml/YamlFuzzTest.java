@@ -1,12 +1,12 @@
 package io.revtree.cli.yaml;
 
-import io.revtree.cli.format.Format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Struct;
+import io.revtree.cli.format.Format;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;

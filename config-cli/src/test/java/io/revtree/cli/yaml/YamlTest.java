@@ -1,8 +1,5 @@
 package io.revtree.cli.yaml;
 
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +12,9 @@ import com.google.protobuf.NullValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
