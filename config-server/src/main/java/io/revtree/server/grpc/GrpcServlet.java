@@ -21,6 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Handler;
@@ -33,6 +35,15 @@ final class GrpcServlet extends HttpServlet {
 
     /** Each open watch holds its buffer, which would have 32 KiB. */
     private static final int WATCH_BUFFER_BYTES = 4 << 10;
+
+    /** The library's log of streams, which warns with a stack trace of each client that leaves or sends a broken frame. */
+    private static final Logger STREAMS = Logger.getLogger("io.grpc.servlet.jakarta.ServletServerStream");
+
+    static {
+        if (STREAMS.getLevel() == null) {
+            STREAMS.setLevel(Level.SEVERE);
+        }
+    }
 
     private final ServletContextHandler context = new ServletContextHandler();
     private final Set<String> methods = new HashSet<>();

@@ -62,8 +62,8 @@ final class Health implements ServerInterceptor, AutoCloseable {
             }
         };
         var unused = checks.scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
-        unused = checks.scheduleWithFixedDelay(
-                () -> watches.forEach(Watch::beat), beatMillis, beatMillis, TimeUnit.MILLISECONDS);
+        long pause = Math.max(1, beatMillis);
+        unused = checks.scheduleWithFixedDelay(() -> watches.forEach(Watch::beat), pause, pause, TimeUnit.MILLISECONDS);
     }
 
     private void check() {

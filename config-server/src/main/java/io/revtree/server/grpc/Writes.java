@@ -46,7 +46,8 @@ final class Writes {
 
     static CommitResult undo(Exchange call, UndoRequest request) {
         Write undo = new Write.Undo(required("path", request.getPath()));
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), Choices.NONE);
+        Choices choices = choices(request.getTakeList(), request.getOnto());
+        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices);
         return TreeMessages.result(call.head(request.getBranch()).write(undo, options));
     }
 
