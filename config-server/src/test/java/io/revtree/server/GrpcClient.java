@@ -3,6 +3,7 @@ package io.revtree.server;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -17,15 +18,18 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
+import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.revtree.v1.TreeProtos.Fault;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -177,6 +181,13 @@ final class GrpcClient implements AutoCloseable {
         R answered = answer.orTimeout(1, TimeUnit.MINUTES).join();
         call.onCompleted();
         return answered;
+    }
+
+    /** Returns the details of an error. */
+    static Fault fault(Throwable error) throws InvalidProtocolBufferException {
+        return Objects.requireNonNull(StatusProto.fromThrowable(error))
+                .getDetails(0)
+                .unpack(Fault.class);
     }
 
     private Channel channel() {

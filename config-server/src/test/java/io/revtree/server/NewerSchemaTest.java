@@ -9,15 +9,20 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DynamicMessage;
+import io.grpc.reflection.v1.ServerReflectionRequest;
+import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.store.KvStore;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that goes on running while another program gives the tree a newer schema. */
 class NewerSchemaTest {
@@ -104,6 +109,25 @@ class NewerSchemaTest {
 
     private String body(String path) {
         return json(served.get(path)).toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v1alpha"})
+    void reflectionKnowsTheNewTypesAndFields(String version) {
+        try (GrpcClient client = GrpcClient.of(served.server.uri())) {
+            Predicate<String> isKnown = symbol -> client.ask(
+                            "grpc.reflection." + version + ".ServerReflection/ServerReflectionInfo",
+                            ServerReflectionRequest.newBuilder()
+                                    .setFileContainingSymbol(symbol)
+                                    .build(),
+                            ServerReflectionResponse.getDefaultInstance())
+                    .hasFileDescriptorResponse();
+            assertThat(isKnown).accepts("app.Svc", "app.Svc.name").rejects("app.Extra", "app.Svc.owner");
+
+            upgrade("main");
+
+            assertThat(isKnown).accepts("app.Extra", "app.Svc.owner", "revtree.v1.Tree.Get");
+        }
     }
 
     @Test

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.Any;
 import io.grpc.TlsChannelCredentials;
-import io.grpc.protobuf.StatusProto;
+import io.revtree.ConfigTransaction;
 import io.revtree.examples.access.Device;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.Edit;
-import io.revtree.v1.TreeProtos.Fault;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.Node;
 import io.revtree.v1.TreeProtos.WatchEvent;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,12 +76,33 @@ class NginxTest {
         Throwable missing = catchThrowable(() -> walter.call("Get", MISSING, Node.getDefaultInstance()));
 
         assertThat(missing).hasMessageStartingWith("NOT_FOUND: /devices/none");
-        Any details = Objects.requireNonNull(StatusProto.fromThrowable(missing)).getDetails(0);
-        assertThat(details.unpack(Fault.class).getPath()).isEqualTo("/devices/none");
+        assertThat(GrpcClient.fault(missing).getPath()).isEqualTo("/devices/none");
         assertThatThrownBy(() -> nobody.call("Commit", large, CommitResult.getDefaultInstance()))
                 .hasMessageStartingWith("UNAUTHENTICATED");
         assertThatThrownBy(() -> rita.call("Commit", vendor("x"), CommitResult.getDefaultInstance()))
                 .hasMessageStartingWith("PERMISSION_DENIED");
+    }
+
+    @Test
+    void theLongestDetailsPass() throws IOException {
+        String base = network.root.head().commit().id().toString();
+        CommitRequest.Builder late = CommitRequest.newBuilder().setBase(base);
+        try (ConfigTransaction transaction = network.root.begin()) {
+            for (int i = 0; i < 100; i++) {
+                Device.Builder device = Device.newBuilder().setId("\u00e9".repeat(20) + i);
+                transaction.add("/devices", device.setVlan(1).build());
+                late.addEditsBuilder()
+                        .setPath("/devices")
+                        .setAdd(Any.pack(device.setVlan(2).build()));
+            }
+            transaction.commit();
+        }
+
+        Throwable refused =
+                catchThrowable(() -> walter.call("Commit", late.build(), CommitResult.getDefaultInstance()));
+
+        assertThat(refused).hasMessageStartingWith("ABORTED");
+        assertThat(GrpcClient.fault(refused).getConflictsList()).hasSizeBetween(2, 99);
     }
 
     @Test

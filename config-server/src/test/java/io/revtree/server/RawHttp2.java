@@ -78,20 +78,22 @@ final class RawHttp2 implements AutoCloseable {
 
     /** Sends the headers of a call of the tree, and returns its stream. */
     int begin(String method) throws IOException {
+        return beginAt("/revtree.v1.Tree/" + method);
+    }
+
+    /** Sends the headers of a call with the names and values of further ones, and returns its stream. */
+    int beginAt(String path, String... metadata) throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        String[] headers = {
-            ":method", "POST",
-            ":scheme", "http",
-            ":authority", "localhost",
-            ":path", "/revtree.v1.Tree/" + method,
-            "content-type", "application/grpc"
-        };
-        for (int i = 0; i < headers.length; i++) {
+        List<String> headers =
+                new ArrayList<>(List.of(":method", "POST", ":scheme", "http", ":authority", "localhost"));
+        headers.addAll(List.of(":path", path, "content-type", "application/grpc"));
+        headers.addAll(List.of(metadata));
+        for (int i = 0; i < headers.size(); i++) {
             if (i % 2 == 0) {
                 block.write(0); // a literal name and value
             }
-            block.write(headers[i].length());
-            block.writeBytes(headers[i].getBytes(StandardCharsets.US_ASCII));
+            block.write(headers.get(i).length());
+            block.writeBytes(headers.get(i).getBytes(StandardCharsets.US_ASCII));
         }
         lastStream += 2;
         send(HEADERS, END_HEADERS, lastStream, block.toByteArray());

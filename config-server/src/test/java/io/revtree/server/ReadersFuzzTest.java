@@ -215,12 +215,11 @@ class ReadersFuzzTest {
                         .send(body)
                         .readTo("grpc-status: ");
 
-                // Only the library sees the frames of reflection, and the protocol's status for a broken one is
-                // INTERNAL.
-                boolean mayBeInternal = path.contains("Reflection") && !Arrays.equals(body, frame);
+                // Only the library sees the frames of reflection. It answers a broken one with INTERNAL or UNKNOWN.
+                boolean isForLibrary = path.contains("Reflection") && !Arrays.equals(body, frame);
                 assertThat(client.readTo("\r\n").strip())
                         .as(described(path, body))
-                        .isNotIn(mayBeInternal ? List.of("2", "14", "15") : List.of("2", "13", "14", "15"));
+                        .isNotIn(isForLibrary ? List.of("14", "15") : List.of("2", "13", "14", "15"));
             }
         }
     }

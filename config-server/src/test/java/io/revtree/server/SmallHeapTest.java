@@ -2,16 +2,21 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Any;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.revtree.Schema;
+import io.revtree.examples.access.Device;
 import io.revtree.server.DenseBodies.Shape;
 import io.revtree.server.grpc.MessageCost;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.v1.TreeProtos.CommitRequest;
+import io.revtree.v1.TreeProtos.Edit;
+import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,8 +27,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -143,6 +150,42 @@ class SmallHeapTest {
         }
 
         assertThat(atOnce(requests)).containsOnly("too large");
+    }
+
+    @Test
+    void watchersThatDoNotReadHoldNoCopyOfALargeEventEach() throws IOException {
+        WatchRequest watch = WatchRequest.newBuilder().setPattern("/devices/*").build();
+        Device large = Device.newBuilder()
+                .setId("large")
+                .setVendor("x".repeat(2 << 20))
+                .build();
+        CommitRequest commit = CommitRequest.newBuilder()
+                .addEdits(Edit.newBuilder().setPath("/devices").setAdd(Any.pack(large)))
+                .build();
+        int watches = 200;
+        try (RawHttp2 stalled = new RawHttp2(new Socket(uri.getHost(), uri.getPort()))) {
+            for (int i = 0; i < watches; i++) {
+                int stream = stalled.begin("Watch");
+                stalled.send(RawHttp2.DATA, RawHttp2.END, stream, RawHttp2.framed(watch));
+                stalled.await(frame -> frame.stream() == stream && frame.type() == RawHttp2.DATA);
+            }
+
+            assertThat(call(grpc, "Commit", commit.toByteArray())).isEqualTo("read");
+
+            // Each watch gets its turn when one before it is cancelled.
+            Set<Integer> begun = new HashSet<>();
+            while (begun.size() < watches) {
+                int stream =
+                        stalled
+                                .await(frame -> frame.type() == RawHttp2.DATA
+                                        && frame.content().length() > 1_000)
+                                .stream();
+                if (begun.add(stream)) {
+                    stalled.send(RawHttp2.RST_STREAM, 0, stream, RawHttp2.number(8));
+                }
+            }
+        }
+        assertThat(server.isAlive()).isTrue();
     }
 
     @Test
