@@ -1,5 +1,8 @@
 package io.revtree.cli.client;
 
+import java.io.EOFException;
+import java.io.FilterInputStream;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import io.revtree.service.json.BinaryValues;
@@ -61,7 +64,7 @@ final class Connection {
     /** Sends a request, and reads the JSON object of its answer. */
     <T> T json(ApiRequest request, Function<JsonObject, T> read) {
         return send(
-                request, "application/json", response -> read.apply(answers.parse(text(response.getInputStream()))));
+                request, "application/json", response -> read.apply(answers.parse(text(body(response)))));
     }
 
     /**
@@ -183,6 +186,29 @@ final class Connection {
         } catch (HttpRetryException e) { // the JDK wants to repeat the request with a password
             return e.responseCode();
         }
+    }
+
+    /** Returns the body of a response. The JDK's own stream ends without a fault before the announced length. */
+    static InputStream body(HttpURLConnection response) throws IOException {
+        return new FilterInputStream(response.getInputStream()) {
+            private long missing = response.getContentLengthLong();
+
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = in.read(bytes, offset, length);
+                if (count < 0 && missing > 0) {
+                    throw new EOFException("it broke off");
+                }
+                missing -= Math.max(count, 0);
+                return count;
+            }
+        };
     }
 
     /** Reads a whole answer, and closes it. */

@@ -1,5 +1,7 @@
 package io.revtree.cli.client;
 
+import io.revtree.InvalidSchemaException;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -63,7 +65,7 @@ final class Schemas {
             FileDescriptorSet files =
                     FileDescriptorSet.parseFrom(Base64.getDecoder().decode(base64));
             schema = Schema.builder(files, root).anyTypes(files).build();
-        } catch (InvalidProtocolBufferException e) {
+        } catch (InvalidProtocolBufferException | InvalidSchemaException e) {
             throw new JsonParseException(e);
         }
         Map<String, Descriptor> types = new HashMap<>();

@@ -106,7 +106,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
     @Override
     public Comparison diff(DiffRequest request) {
         return checked().send(comparing(request), "application/json", response -> {
-            RemoteDiff diff = new RemoteDiff(response.getInputStream(), answers);
+            RemoteDiff diff = new RemoteDiff(Connection.body(response), answers);
             closeLater(diff);
             return new Comparison(diff, diff.mergeBase());
         });
@@ -118,7 +118,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
                 .send(
                         comparing(request).flag("json_patch", true),
                         "application/json-patch+json",
-                        response -> Connection.text(response.getInputStream()).stripTrailing());
+                        response -> Connection.text(Connection.body(response)).stripTrailing());
     }
 
     private static ApiRequest comparing(DiffRequest request) {

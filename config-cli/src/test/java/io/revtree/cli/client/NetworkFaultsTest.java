@@ -1,5 +1,10 @@
 package io.revtree.cli.client;
 
+import io.revtree.CommitId;
+import io.revtree.service.request.DiffRequest;
+import io.revtree.PrunedRevisionException;
+import io.revtree.Retention;
+
 import static io.revtree.cli.client.ServedSite.COMMIT;
 import static io.revtree.cli.client.ServedSite.DRY_RUN;
 import static io.revtree.cli.client.ServedSite.assigning;
@@ -74,6 +79,30 @@ class NetworkFaultsTest {
 
         assertThatThrownBy(() -> client.head(null).write(assigning("/items/a", "n=1"), DRY_RUN))
                 .isInstanceOf(StoreUnavailableException.class);
+    }
+
+    @Test
+    void anAnswerThatIsCutOffIsNotTakenForAWholeOne() {
+        DiffRequest request = new DiffRequest("main~1", null, null, false);
+        assertThat(client.branch()).isEqualTo("main");
+        relay.cutsAnswers = true;
+
+        assertThatThrownBy(() -> client.jsonPatch(request)).hasMessageContaining("no whole answer");
+        assertThatThrownBy(() -> client.diff(request)).hasMessageContaining("no whole answer");
+        assertThatThrownBy(() -> client.at(null)).hasMessageContaining("no whole answer");
+    }
+
+    @Test
+    void aWatchFromAPrunedCommitBeginsWithTheState() throws Exception {
+        CommitId from = site.root.head().commit().id();
+        site.add("b");
+        site.add("c");
+        var pruned = site.root.prune(Retention.lastCommits(1));
+
+        var unused = client.feed(null, "/**").watch(from, events::add);
+
+        assertThat(events.take()).as("%s", pruned).isInstanceOf(WatchEvent.Replaced.class);
+        assertThatThrownBy(() -> client.at("main~2")).isInstanceOf(PrunedRevisionException.class);
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** A network between a client and a server on this machine, which can lose connections and answers. */
@@ -22,6 +22,9 @@ final class Relay implements AutoCloseable {
 
     /** Whether the connection of a write ends when its answer begins. */
     volatile boolean losesAnswersOfWrites;
+
+    /** Whether a connection ends before the last bytes of an answer. */
+    volatile boolean cutsAnswers;
 
     private final ServerSocket entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -58,20 +61,23 @@ final class Relay implements AutoCloseable {
                 writes.incrementAndGet();
                 isWrite.set(true);
             }
-            return true;
+            return text.length();
         });
-        pass(server, client, text -> !(isWrite.get() && losesAnswersOfWrites));
+        pass(server, client, text -> isWrite.get() && losesAnswersOfWrites ? 0 : text.length() - (cutsAnswers ? 5 : 0));
     }
 
-    private static void pass(Socket from, Socket to, Predicate<String> mayPass) {
+    /** @param passing returns how many of the bytes pass; if not all do, the connection ends */
+    private static void pass(Socket from, Socket to, ToIntFunction<String> passing) {
         Connection.startDaemon("relay", () -> {
             try (from;
                     to) {
                 byte[] bytes = new byte[1 << 14];
-                for (int count = from.getInputStream().read(bytes);
-                        count > 0 && mayPass.test(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
-                        count = from.getInputStream().read(bytes)) {
-                    to.getOutputStream().write(bytes, 0, count);
+                for (int count = from.getInputStream().read(bytes); count > 0; count = from.getInputStream().read(bytes)) {
+                    int passed = passing.applyAsInt(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
+                    to.getOutputStream().write(bytes, 0, Math.max(passed, 0));
+                    if (passed < count) {
+                        return;
+                    }
                 }
             } catch (IOException e) {
                 // The other direction has ended.
