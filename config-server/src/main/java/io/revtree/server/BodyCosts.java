@@ -18,7 +18,7 @@ record BodyCosts(long workBytesMax) {
             return 0;
         }
         TreeState head = call.head();
-        boolean isForNode = Routes.isAt(call.path(), TreeUrl.PREFIX);
+        boolean isForNode = PathPrefix.isAt(call.path(), TreeUrl.PREFIX);
         String place = isForNode ? call.path().substring(TreeUrl.PREFIX.length()) : "";
         String path = place.length() > 1 ? place : call.parameters().peek("path");
         long cost = JsonCost.of(body, null);

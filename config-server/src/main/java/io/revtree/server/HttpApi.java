@@ -57,8 +57,8 @@ final class HttpApi extends Handler.Abstract {
     /** Returns whether a path begins like one that the server answers. */
     static boolean isOwnPath(String path) {
         return PageResource.has(path)
-                || Stream.of("/v1", "/livez", "/readyz", LoginResource.CODE_PATH, ServerMetrics.PATH)
-                        .anyMatch(own -> Routes.isAt(path, own));
+                || Stream.of("/v1", "/livez", "/readyz", LoginResource.CODE_PATH, Routes.METRICS)
+                        .anyMatch(own -> PathPrefix.isAt(path, own));
     }
 
     /** Returns the name of a path in metrics. */
@@ -118,7 +118,7 @@ final class HttpApi extends Handler.Abstract {
         }
         Runnable work = () -> answer(route, call, response, callback);
         Consumer<Refusal> refuse = refusal -> responses.fail(refusal, call.request(), response, callback);
-        if (Routes.isAt(call.path(), StoreResource.PREFIX)) {
+        if (PathPrefix.isAt(call.path(), StoreResource.PREFIX)) {
             limits.storeCalls().run(work, refuse);
         } else if (READS.contains(call.method())) {
             limits.reads().run(work, refuse);

@@ -67,7 +67,7 @@ final class PathPrefix extends Handler.Wrapper {
         request.setAttribute(ATTRIBUTE, prefix);
         HttpURI uri = request.getHttpURI();
         String path = String.valueOf(uri.getPath());
-        if (isOwn(prefix) || !Routes.isAt(path, prefix)) {
+        if (isOwn(prefix) || !isAt(path, prefix)) {
             return super.handle(request, response, callback);
         }
         if (path.equals(prefix)) { // the page's relative URLs need the slash
@@ -87,5 +87,10 @@ final class PathPrefix extends Handler.Wrapper {
                 },
                 response,
                 callback);
+    }
+
+    /** Returns whether a path is a place or below it. */
+    static boolean isAt(String path, String place) {
+        return path.startsWith(place) && (path.length() == place.length() || path.charAt(place.length()) == '/');
     }
 }

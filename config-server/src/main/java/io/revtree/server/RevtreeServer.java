@@ -448,7 +448,11 @@ public final class RevtreeServer implements AutoCloseable {
             Watches watches = new Watches();
             StoreResource storeResource = new StoreResource(store, budget);
             LoginResource login = new LoginResource(sessions);
-            Routes routes = new Routes(login, new WatchResource(service, watches), storeResource, metrics);
+            Routes routes = new Routes(
+                    login,
+                    new WatchResource(service, watches),
+                    storeResource,
+                    metrics == null ? null : metrics::scrape);
             HttpResponses responses = new HttpResponses(site, limits, service);
             HttpApi api = new HttpApi(site, callers, limits, service::as, routes, login, readiness, responses);
             GrpcHandler grpc = new GrpcHandler(jetty, site, callers, limits, service::as, watches, readiness::isReady);

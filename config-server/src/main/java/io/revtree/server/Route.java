@@ -17,6 +17,6 @@ record Route(String method, String path, Role role, Function<Call, Answer> handl
 
     /** Returns whether the route ends with {@code /*}, and a path is its place or below it. */
     boolean covers(String given) {
-        return path.endsWith(BELOW) && Routes.isAt(given, path.substring(0, path.length() - BELOW.length()));
+        return path.endsWith(BELOW) && PathPrefix.isAt(given, path.substring(0, path.length() - BELOW.length()));
     }
 }

@@ -5,17 +5,17 @@ import static io.revtree.server.Role.READ;
 import static io.revtree.server.Role.WRITE;
 
 import io.revtree.FaultKind;
-import io.revtree.server.resource.CallerResource;
 import io.revtree.server.resource.CommitsResource;
 import io.revtree.server.resource.HistoryResource;
-import io.revtree.server.resource.OpenApi;
 import io.revtree.server.resource.RefsResource;
 import io.revtree.server.resource.SchemaResource;
+import io.revtree.server.resource.ServerResource;
 import io.revtree.server.resource.StateResource;
 import io.revtree.server.resource.TreeResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +28,15 @@ final class Routes {
     /** The name of all paths that lead nowhere. */
     static final String OTHER = "other";
 
+    static final String METRICS = "/metrics";
+
     /** Paths that are answered before a login. */
     static final List<String> OPEN = List.of("/livez", "/readyz", LoginResource.CODE_PATH);
 
     private final List<Route> all;
 
-    Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable ServerMetrics metrics) {
+    /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
+    Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable Supplier<String> metrics) {
         all = new ArrayList<>(List.of(
                 new Route("GET", "/v1/tree/*", READ, TreeResource::get),
                 new Route("PUT", "/v1/tree/*", WRITE, TreeResource::put),
@@ -64,13 +67,13 @@ final class Routes {
                 new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
                 new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
                 new Route("GET", "/v1/watch", READ, watches::watch),
-                new Route("GET", "/v1/caller", READ, CallerResource::caller),
+                new Route("GET", "/v1/caller", READ, ServerResource::caller),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),
-                new Route("GET", "/v1/openapi.json", READ, OpenApi::reply),
+                new Route("GET", "/v1/openapi.json", READ, ServerResource::description),
                 new Route("POST", "/v1/store/*", ADMIN, store::operate)));
         if (metrics != null) {
-            all.add(new Route("GET", ServerMetrics.PATH, READ, metrics::reply));
+            all.add(new Route("GET", METRICS, READ, call -> ServerResource.metrics(call, metrics)));
         }
     }
 
@@ -111,10 +114,5 @@ final class Routes {
 
     private List<Route> those(Predicate<Route> test) {
         return all.stream().filter(test).toList();
-    }
-
-    /** Returns whether a path is a place or below it. */
-    static boolean isAt(String path, String place) {
-        return path.startsWith(place) && (path.length() == place.length() || path.charAt(place.length()) == '/');
     }
 }

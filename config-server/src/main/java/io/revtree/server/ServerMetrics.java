@@ -20,10 +20,6 @@ import java.util.function.IntSupplier;
  */
 public final class ServerMetrics {
 
-    static final String PATH = "/metrics";
-
-    private static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
     /** Other methods that clients invent count as one, because each value of a tag takes memory. */
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
 
@@ -66,8 +62,7 @@ public final class ServerMetrics {
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    Reply reply(Call call) {
-        call.parameters().refuseOthers();
-        return Reply.text(TYPE, registry.scrape());
+    String scrape() {
+        return registry.scrape();
     }
 }

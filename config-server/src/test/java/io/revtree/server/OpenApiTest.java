@@ -177,7 +177,7 @@ class OpenApiTest {
                                                 new io.revtree.service.root.RootService(network.root, false),
                                                 new io.revtree.server.watch.Watches()),
                                         new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
-                                        metrics)
+                                        metrics::scrape)
                                 .all().stream().map(Route::path))
                 .map(route -> route.replace("/*", ""))
                 .filter(route -> !NOT_DESCRIBED.contains(route))

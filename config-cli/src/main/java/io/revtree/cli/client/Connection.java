@@ -1,14 +1,13 @@
 package io.revtree.cli.client;
 
-import java.io.EOFException;
-import java.io.FilterInputStream;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
+import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -63,8 +62,7 @@ final class Connection {
 
     /** Sends a request, and reads the JSON object of its answer. */
     <T> T json(ApiRequest request, Function<JsonObject, T> read) {
-        return send(
-                request, "application/json", response -> read.apply(answers.parse(text(body(response)))));
+        return send(request, "application/json", response -> read.apply(answers.parse(text(body(response)))));
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.revtree.cli.client;
 
-import io.revtree.InvalidSchemaException;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -15,6 +13,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.service.json.BinaryValues;
 import java.io.IOException;

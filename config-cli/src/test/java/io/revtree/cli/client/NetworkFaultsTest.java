@@ -1,10 +1,5 @@
 package io.revtree.cli.client;
 
-import io.revtree.CommitId;
-import io.revtree.service.request.DiffRequest;
-import io.revtree.PrunedRevisionException;
-import io.revtree.Retention;
-
 import static io.revtree.cli.client.ServedSite.COMMIT;
 import static io.revtree.cli.client.ServedSite.DRY_RUN;
 import static io.revtree.cli.client.ServedSite.assigning;
@@ -12,9 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.NodeNotFoundException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.Retention;
 import io.revtree.service.Feed;
 import io.revtree.service.WatchEvent;
+import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;

@@ -72,7 +72,9 @@ final class Relay implements AutoCloseable {
             try (from;
                     to) {
                 byte[] bytes = new byte[1 << 14];
-                for (int count = from.getInputStream().read(bytes); count > 0; count = from.getInputStream().read(bytes)) {
+                for (int count = from.getInputStream().read(bytes);
+                        count > 0;
+                        count = from.getInputStream().read(bytes)) {
                     int passed = passing.applyAsInt(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
                     to.getOutputStream().write(bytes, 0, Math.max(passed, 0));
                     if (passed < count) {

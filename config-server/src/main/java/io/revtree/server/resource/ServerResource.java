@@ -1,0 +1,55 @@
+package io.revtree.server.resource;
+
+import io.revtree.server.Call;
+import io.revtree.server.Reply;
+import io.revtree.server.Sessions;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** The facts about the server itself: its caller, the description of its routes, and its metrics. */
+public final class ServerResource {
+
+    private static final String SERVERS = "\"servers\": [{\"url\": \"%s\"}]";
+    private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+    private ServerResource() {}
+
+    /** Answers who sends the request, what the caller may do, and which branch the tree is. */
+    public static Reply caller(Call call) {
+        call.parameters().refuseOthers();
+        return Reply.json(out -> out.beginObject()
+                .name("name")
+                .value(call.caller().name())
+                .name("role")
+                .value(call.caller().role().name().toLowerCase(Locale.ROOT))
+                .name("session")
+                .value(Sessions.isInSession(call))
+                .name("branch")
+                .value(call.tree().branch())
+                .endObject());
+    }
+
+    /** Answers with the OpenAPI description, for generators of clients. */
+    public static Reply description(Call call) {
+        call.parameters().refuseOthers();
+        String url = call.link("").isEmpty() ? "/" : call.link("");
+        return new Reply(200, Map.of(), Reply.JSON, out -> {
+            try (InputStream in = Objects.requireNonNull(
+                    ServerResource.class.getResourceAsStream("/io/revtree/server/openapi.json"))) {
+                String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                out.write(text.replace(SERVERS.formatted("/"), SERVERS.formatted(url))
+                        .getBytes(StandardCharsets.UTF_8));
+            }
+        });
+    }
+
+    /** Answers with the metrics, in the format of Prometheus. */
+    public static Reply metrics(Call call, Supplier<String> metrics) {
+        call.parameters().refuseOthers();
+        return Reply.text(METRICS_TYPE, metrics.get());
+    }
+}
