@@ -38,7 +38,7 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
     public boolean isLoggedIn() {
         try {
             return login.getAsBoolean();
-        } catch (HttpFault e) {
+        } catch (RuntimeException e) {
             return false; // a file of tokens that cannot be read lets nobody in
         }
     }

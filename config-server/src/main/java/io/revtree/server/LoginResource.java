@@ -40,7 +40,7 @@ final class LoginResource {
     Answer.Direct begin(Call call) {
         call.parameters().refuseOthers();
         return (response, callback) -> {
-            if (!Sessions.isInSession(call)) { // a session begins no further one, which would depend on it
+            if (!Sessions.isInSession(call.request())) { // a session begins no further one, which would depend on it
                 begin(call.caller(), call.request(), response);
             }
             response.setStatus(204);

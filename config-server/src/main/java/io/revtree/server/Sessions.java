@@ -67,8 +67,8 @@ public final class Sessions implements Login {
     }
 
     /** Returns whether the caller is known by the cookie of a session, and can therefore log out. */
-    public static boolean isInSession(Call call) {
-        return call.request().getAttribute(IN_SESSION) != null;
+    public static boolean isInSession(Request request) {
+        return request.getAttribute(IN_SESSION) != null;
     }
 
     /** Ends the sessions whose cookies a request has. */

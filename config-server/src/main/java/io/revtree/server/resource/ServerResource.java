@@ -27,7 +27,7 @@ public final class ServerResource {
                 .name("role")
                 .value(call.caller().role().name().toLowerCase(Locale.ROOT))
                 .name("session")
-                .value(Sessions.isInSession(call))
+                .value(Sessions.isInSession(call.request()))
                 .name("branch")
                 .value(call.tree().branch())
                 .endObject());
