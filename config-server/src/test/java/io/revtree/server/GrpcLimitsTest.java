@@ -13,7 +13,6 @@ import io.revtree.examples.access.Device;
 import io.revtree.v1.TreeProtos.Change;
 import io.revtree.v1.TreeProtos.DiffRequest;
 import io.revtree.v1.TreeProtos.GetRequest;
-import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -104,20 +103,6 @@ class GrpcLimitsTest {
         assertThat(raw.await(frame -> frame.stream() == stream && frame.type() == DATA)
                         .content())
                 .contains("olt-01", "access.Device");
-    }
-
-    @Test
-    void aDeadlineEndsAWatch() throws IOException {
-        int stream = raw.beginAt("/revtree.v1.Tree/Watch", "grpc-timeout", "100m");
-
-        raw.send(
-                DATA,
-                END,
-                stream,
-                RawHttp2.framed(WatchRequest.newBuilder().setPattern("/**").build()));
-
-        raw.await(frame -> frame.stream() == stream && (frame.type() == RST_STREAM || (frame.flags() & END) != 0));
-        assertThat(isAnswered(raw.begin("Get"), GET)).isTrue();
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.revtree.server.grpc;
 
 import io.grpc.Status;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.ByteBufferPool;
@@ -18,36 +18,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request as the servlet sees it: with a bounded body, and only with the headers that grpc-java needs. It answers a
- * malformed header or path with an error page and a stack trace in the log.
+ * malformed header or path with an error page and a stack trace in the log. It would also end a call at its deadline from
+ * another thread, in the middle of a message; so the deadline is left to the client, which cancels the call.
  */
 abstract class AdmittedRequest extends Request.Wrapper {
 
     private static final HttpURI URI = HttpURI.from("http://localhost/");
     private static final String ENCODING = "grpc-encoding";
-    private static final String TIMEOUT = "grpc-timeout";
-    private static final Pattern TIMEOUT_FORM = Pattern.compile("[0-9]{1,8}[HMSmun]");
 
-    private final HttpFields.Mutable headers = HttpFields.build(3).put("content-type", "application/grpc");
+    private final HttpFields.Mutable headers = HttpFields.build(2).put("content-type", "application/grpc");
+    private final Exchange exchange;
 
-    private AdmittedRequest(Request request) {
-        super(request);
-        if (isGzip(request)) {
+    private AdmittedRequest(Exchange exchange) {
+        super(exchange.request());
+        this.exchange = exchange;
+        if (isGzip(exchange.request())) {
             headers.put(ENCODING, "gzip");
-        }
-        String timeout = request.getHeaders().get(TIMEOUT);
-        if (timeout != null && TIMEOUT_FORM.matcher(timeout).matches()) {
-            headers.put(TIMEOUT, timeout);
         }
     }
 
     /** Returns a request whose body has been received. */
-    static Request received(Request request, byte[] body) {
-        return new Received(request, body);
+    static Request received(Exchange exchange, byte[] body) {
+        return new Received(exchange, body);
     }
 
     /** Returns a request whose messages arrive while it is answered. */
-    static Request streaming(Request request) {
-        return new Streaming(request);
+    static Request streaming(Exchange exchange) {
+        return new Streaming(exchange);
     }
 
     static boolean isGzip(Request request) {
@@ -67,6 +64,15 @@ abstract class AdmittedRequest extends Request.Wrapper {
     @Override
     public long getLength() {
         return -1;
+    }
+
+    /** Lets a message be finished before grpc-java hears of a cancellation, upon which it ends the response at once. */
+    @Override
+    public void addFailureListener(Consumer<Throwable> servlet) {
+        super.addFailureListener(failure -> {
+            exchange.stopSending();
+            servlet.accept(failure);
+        });
     }
 
     /** Keeps Jetty from using the servlet's streams for another call: grpc-java may write to them after a cancellation. */
@@ -107,8 +113,8 @@ abstract class AdmittedRequest extends Request.Wrapper {
 
         private Content.Chunk next;
 
-        Received(Request request, byte[] body) {
-            super(request);
+        Received(Exchange exchange, byte[] body) {
+            super(exchange);
             next = Content.Chunk.from(ByteBuffer.wrap(body), true);
         }
 
@@ -137,8 +143,8 @@ abstract class AdmittedRequest extends Request.Wrapper {
 
         private long bytes;
 
-        Streaming(Request request) {
-            super(request);
+        Streaming(Exchange exchange) {
+            super(exchange);
         }
 
         @Override

@@ -38,6 +38,11 @@ final class Exchange {
     private volatile @Nullable TreeHead head;
     private volatile @Nullable Throwable refusal;
 
+    private final Object sending = new Object();
+
+    /** Guarded by {@link #sending}. */
+    private boolean isSendingStopped;
+
     // Guarded by this.
     private @Nullable RequestLimit place;
     private boolean isWorking;
@@ -90,6 +95,22 @@ final class Exchange {
     /** Returns the end of the response. A failure of it resets the stream. */
     CompletableFuture<Void> ended() {
         return ended;
+    }
+
+    /** Hands a part of the response to grpc-java, which takes one at a time. Drops it if the call has ended. */
+    void send(Runnable part) {
+        synchronized (sending) {
+            if (!isSendingStopped && !ended.isDone()) {
+                part.run();
+            }
+        }
+    }
+
+    /** Drops all further parts, and waits for one that is being handed over. */
+    void stopSending() {
+        synchronized (sending) {
+            isSendingStopped = true;
+        }
     }
 
     // Admission

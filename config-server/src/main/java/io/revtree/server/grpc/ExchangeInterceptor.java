@@ -48,6 +48,7 @@ final class ExchangeInterceptor implements ServerInterceptor {
 
     /** Resets a cancelled call whose response has begun, which the servlet would leave open for good. */
     private static void endIfCancelled(Context context, Exchange exchange) {
+        exchange.stopSending();
         if (context.cancellationCause() != null
                 && exchange.response().isCommitted()
                 && !exchange.response().hasLastWrite()) {
@@ -59,30 +60,23 @@ final class ExchangeInterceptor implements ServerInterceptor {
     private static final class CountedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
         private final Exchange exchange;
-        private boolean isClosed;
 
         CountedCall(ServerCall<Q, A> call, Exchange exchange) {
             super(call);
             this.exchange = exchange;
         }
 
-        private boolean isOpen() {
-            return !isClosed && !isCancelled() && !exchange.ended().isDone();
+        @Override
+        public void sendHeaders(Metadata headers) {
+            exchange.send(() -> super.sendHeaders(headers));
         }
 
         @Override
-        public synchronized void sendHeaders(Metadata headers) {
-            if (isOpen()) {
-                super.sendHeaders(headers);
-            }
-        }
-
-        @Override
-        public synchronized void sendMessage(A message) {
-            if (isOpen()) {
+        public void sendMessage(A message) {
+            exchange.send(() -> {
                 exchange.response().queue(size((InputStream) message));
                 super.sendMessage(message);
-            }
+            });
         }
 
         private static int size(InputStream message) {
@@ -94,11 +88,11 @@ final class ExchangeInterceptor implements ServerInterceptor {
         }
 
         @Override
-        public synchronized void close(Status status, Metadata trailers) {
-            if (isOpen()) {
-                isClosed = true;
+        public void close(Status status, Metadata trailers) {
+            exchange.send(() -> {
+                exchange.stopSending();
                 super.close(status, trailers);
-            }
+            });
         }
 
         void fail(Throwable fault) {

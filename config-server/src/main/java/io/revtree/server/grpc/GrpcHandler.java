@@ -133,7 +133,7 @@ public final class GrpcHandler extends Handler.Wrapper {
         Caller caller = logins.caller(request);
         exchange.logIn(caller, trees.apply(caller.name()));
         if (Reflection.has(exchange.method())) {
-            inPlace(limits.reads(), exchange, () -> servlet.pass(exchange, AdmittedRequest.streaming(request)));
+            inPlace(limits.reads(), exchange, () -> servlet.pass(exchange, AdmittedRequest.streaming(exchange)));
         } else {
             receive(
                     exchange,
@@ -172,7 +172,7 @@ public final class GrpcHandler extends Handler.Wrapper {
     private void pass(Exchange exchange, ReceivedMessage message) {
         message.reserve(
                 exchange.memory(), new CallCost(exchange, limits.memory().workBytesMax()));
-        servlet.pass(exchange, AdmittedRequest.received(exchange.request(), message.body()));
+        servlet.pass(exchange, AdmittedRequest.received(exchange, message.body()));
     }
 
     private void orRefuse(Exchange exchange, Runnable step) {
@@ -185,6 +185,6 @@ public final class GrpcHandler extends Handler.Wrapper {
 
     private void refuse(Exchange exchange, Throwable fault) {
         exchange.refuse(fault);
-        servlet.pass(exchange, AdmittedRequest.received(exchange.request(), new byte[0]));
+        servlet.pass(exchange, AdmittedRequest.received(exchange, new byte[0]));
     }
 }

@@ -96,7 +96,6 @@ final class GrpcServlet extends HttpServlet {
         Context outer = call.attach();
         try {
             adapter.doPost(request, response);
-            request.getAsyncContext().setTimeout(0); // the call has a timer for its deadline, which ends with it
         } finally {
             call.detach(outer);
         }
