@@ -74,9 +74,10 @@ final class CheckBeans implements BeanPostProcessor, ConfigRootCustomizer, Smart
         Map<String, List<CheckMethod>> methods = new LinkedHashMap<>();
         for (String name : beans.getBeanDefinitionNames()) {
             BeanDefinition definition = beans.getMergedBeanDefinition(name);
-            List<CheckMethod> annotated = definition.isAbstract()
-                    ? List.of()
-                    : created.getOrDefault(name, CheckMethod.of(beans.getType(name, false)));
+            List<CheckMethod> annotated = created.get(name);
+            if (annotated == null) {
+                annotated = CheckMethod.of(definition.isAbstract() ? null : beans.getType(name, false));
+            }
             if (annotated.isEmpty()) {
                 continue;
             }
@@ -153,8 +154,9 @@ final class CheckBeans implements BeanPostProcessor, ConfigRootCustomizer, Smart
             throw new IllegalStateException("the bean " + name + " has a check that its declared type does not show,"
                     + " so commits would pass without it; let its @Bean method return " + type.getName());
         }
-        if (!methods.isEmpty()) {
-            created.put(name, methods);
+        if (beans.containsBeanDefinition(name)) {
+            // A factory bean and its product have one name.
+            created.merge(name, methods, (earlier, later) -> later.isEmpty() ? earlier : later);
         }
         return bean;
     }

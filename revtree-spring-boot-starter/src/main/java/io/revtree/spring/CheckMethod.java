@@ -10,6 +10,7 @@ import io.revtree.Violations;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -63,7 +64,13 @@ final class CheckMethod {
         if (type == null || !AnnotationUtils.isCandidateClass(type, ConfigCheck.class)) {
             return List.of();
         }
-        return MethodIntrospector.selectMethods(type, CheckMethod::annotation).entrySet().stream()
+        Map<Method, ConfigCheck> annotated;
+        try {
+            annotated = MethodIntrospector.selectMethods(type, CheckMethod::annotation);
+        } catch (IllegalStateException | LinkageError e) {
+            return List.of(); // its methods name missing classes, so it is a lazy bean that is never created
+        }
+        return annotated.entrySet().stream()
                 .map(found -> new CheckMethod(found.getKey(), found.getValue()))
                 .sorted(Comparator.comparing(check -> check.method.getName()))
                 .toList();

@@ -28,10 +28,13 @@ import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.annotation.Order;
 
 /** Beans and methods that check commits. */
@@ -359,6 +362,33 @@ class ConfigCheckTest {
                 .run(context -> assertThatThrownBy(
                                 () -> context.getBean(ConfigRoot.class).add("/devices", INVALID))
                         .isInstanceOf(StoreUnavailableException.class));
+    }
+
+    static class WithAnOptionalLibrary {
+
+        void use(Vlans absent) {}
+    }
+
+    @Test
+    void aBeanThatIsNeverCreatedMayNameClassesThatAreMissing() throws ClassNotFoundException {
+        ClassLoader without = new OverridingClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.equals(Vlans.class.getName())) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name, resolve);
+            }
+        };
+        Class<?> unusable = without.loadClass(WithAnOptionalLibrary.class.getName());
+        application
+                .withInitializer(context -> ((BeanDefinitionRegistry) context)
+                        .registerBeanDefinition(
+                                "optional",
+                                BeanDefinitionBuilder.rootBeanDefinition(unusable)
+                                        .setLazyInit(true)
+                                        .getBeanDefinition()))
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
