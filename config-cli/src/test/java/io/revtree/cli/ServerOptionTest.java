@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +74,16 @@ class ServerOptionTest {
     @Test
     void aReadTokenCannotCommit() {
         revtree.with("REVTREE_TOKEN", served.reader()).run("set", "/", "name=x").fails(1, "write");
+    }
+
+    @Test
+    void editRefusesAReadTokenBeforeTheUserTypes() {
+        Path opened = folder.resolve("opened");
+        revtree.with("REVTREE_TOKEN", served.reader()).with("EDITOR", "touch '" + opened + "'");
+
+        revtree.run("edit", OLT).fails(1, "rita has the role read");
+
+        assertThat(opened).doesNotExist();
     }
 
     @Test

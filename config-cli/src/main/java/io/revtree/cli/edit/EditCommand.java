@@ -6,9 +6,11 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
 import io.revtree.cli.write.TakeOption;
+import io.revtree.service.Outcome;
 import io.revtree.service.Place;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.Choices;
+import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.Arguments;
 import java.util.List;
@@ -82,8 +84,11 @@ public final class EditCommand extends CommitCommand {
     }
 
     private EditedFile begin() {
-        // Opened as for the commit, so that a store that refuses to be written does so before the user types.
+        // A store that cannot be written refuses the opening, and a server refuses a reader this empty merge, before
+        // the user types.
         try (TreeConnection tree = open()) {
+            Write nothing = new Write.Merge(tree.head().commit().id().toString());
+            Outcome unused = tree.head().write(nothing, new WriteOptions(null, true, null, Choices.NONE, 0, null));
             return resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
         }
     }
