@@ -30,7 +30,8 @@ class ImportTest {
         revtree.run("ls", "/devices/olt-1/ports").prints("1", "2", "10");
         revtree.runWith(ports, "import", "-", "/devices/olt-1/ports").commit();
         revtree.run("ls", "/devices/olt-1/ports").prints("2", "3", "10");
-        assertThat(revtree.run("diff", "main~1", "main").lines()).isEqualTo(preview);
+        assertThat(revtree.run("diff", "main~1", "main").lines())
+                .isEqualTo(preview.out().lines().toList());
         importYaml("[{text: only}]", "/notes").commit();
         revtree.run("get", "/notes").prints("{\"text\":\"only\"}");
         importYaml("[]", "/devices").commit();

@@ -76,7 +76,7 @@ class SchemaFolderTest {
         }
         Path protoc = folder.resolve("protoc.exe");
         String platform = Protoc.platform(System.getProperty("os.name"), System.getProperty("os.arch"));
-        try (InputStream carried = Protoc.class.getResourceAsStream("protoc/" + platform + ".exe")) {
+        try (InputStream carried = Protoc.class.getResourceAsStream("/io/revtree/cli/protoc/" + platform + ".exe")) {
             Files.copy(carried, protoc);
         }
         assertThat(protoc.toFile().setExecutable(true)).isTrue();
