@@ -189,7 +189,9 @@ class ServerOptionTest {
     void aSuggestedCommandHasTheServerAndNoToken() {
         revtree.run("branch", "gone").prints();
         revtree.run("branch", "-d", "gone").prints();
-        assertThat(revtree.run("branch", "--deleted").out()).endsWith(" --server " + served.url() + "\n");
+        assertThat(revtree.run("branch", "--deleted")).isEqualTo(served.direct().run("branch", "--deleted"));
+        assertThat(revtree.run("branch", "--deleted", "--server", served.url()).out())
+                .endsWith(" --server " + served.url() + "\n");
 
         Path file = revtree.file("anna", served.writer());
         revtree.with("EDITOR", "sed -i s/first/1st/");

@@ -71,9 +71,9 @@ public abstract class TreeCommand extends Subcommand {
         return branch;
     }
 
-    /** Returns a command that the user can type to go on with the same tree. It has no secret. */
+    /** Returns a command that the user can type to go on with the same tree. It has no secret, and nothing that variables give. */
     protected final String nextCommand(String arguments) {
-        boolean hasOptions = store != null || address() instanceof ServerAddress;
+        boolean hasOptions = store != null || server() != null || tokenFile() != null;
         return terminal().command() + " " + arguments
                 + (hasOptions ? " " + address().options() : "");
     }
