@@ -71,7 +71,11 @@ abstract class AdmittedRequest extends Request.Wrapper {
     public void addFailureListener(Consumer<Throwable> servlet) {
         super.addFailureListener(failure -> {
             exchange.stopSending();
-            servlet.accept(failure);
+            try {
+                servlet.accept(failure);
+            } finally {
+                exchange.reset(failure);
+            }
         });
     }
 

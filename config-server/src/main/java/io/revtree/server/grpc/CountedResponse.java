@@ -2,6 +2,7 @@ package io.revtree.server.grpc;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -13,13 +14,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class CountedResponse extends Response.Wrapper {
 
+    private final Consumer<Throwable> broken;
+
     // Guarded by this.
     private long unwritten;
     private boolean isEnded;
     private @Nullable CompletableFuture<Void> waiter;
 
-    CountedResponse(Request request, Response response) {
+    /** @param broken is told of a write that has failed */
+    CountedResponse(Request request, Response response, Consumer<Throwable> broken) {
         super(request, response);
+        this.broken = broken;
     }
 
     /** Counts a message that is handed to grpc-java. */
@@ -43,7 +48,7 @@ final class CountedResponse extends Response.Wrapper {
     @Override
     public void write(boolean isLast, @Nullable ByteBuffer content, Callback callback) {
         int bytes = content == null ? 0 : content.remaining();
-        super.write(isLast, content, Callback.from(callback, () -> count(bytes, false)));
+        super.write(isLast, content, Callback.from(callback, Callback.from(() -> count(bytes, false), broken)));
     }
 
     /** Notes that nothing more will be written. */

@@ -11,6 +11,7 @@ import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -56,7 +57,7 @@ final class Exchange {
             Limits limits) {
         this.method = method;
         this.request = request;
-        this.response = new CountedResponse(request, response);
+        this.response = new CountedResponse(request, response, this::reset);
         this.memory = memory;
         this.room = limits.replyRoom(request);
         var unused = ended.whenComplete((nothing, fault) -> {
@@ -95,6 +96,11 @@ final class Exchange {
     /** Returns the end of the response. A failure of it resets the stream. */
     CompletableFuture<Void> ended() {
         return ended;
+    }
+
+    /** Ends a call whose stream has failed or was cancelled. The servlet would leave it open if a write is pending. */
+    void reset(Throwable cause) {
+        ended.completeExceptionally(new EofException(cause));
     }
 
     /** Hands a part of the response to grpc-java, which takes one at a time. Drops it if the call has ended. */

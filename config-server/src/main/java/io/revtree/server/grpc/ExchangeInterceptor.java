@@ -16,7 +16,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import org.eclipse.jetty.io.EofException;
 
 /**
  * Interceptor of all methods, which ties a call to its {@link Exchange} and ends it with the status of whatever it throws.
@@ -49,10 +48,11 @@ final class ExchangeInterceptor implements ServerInterceptor {
     /** Resets a cancelled call whose response has begun, which the servlet would leave open for good. */
     private static void endIfCancelled(Context context, Exchange exchange) {
         exchange.stopSending();
-        if (context.cancellationCause() != null
+        Throwable cause = context.cancellationCause();
+        if (cause != null
                 && exchange.response().isCommitted()
                 && !exchange.response().hasLastWrite()) {
-            exchange.ended().completeExceptionally(new EofException("the call was cancelled"));
+            exchange.reset(cause);
         }
     }
 

@@ -121,7 +121,7 @@ final class GrpcWatches {
         @Override
         public void abort(Throwable cause) {
             if (exchange.response().unwritten() > 0) {
-                exchange.ended().completeExceptionally(cause);
+                exchange.reset(cause);
             } else {
                 end(); // between two events, the client can be told
             }
