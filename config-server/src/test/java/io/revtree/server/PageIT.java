@@ -21,6 +21,8 @@ import io.revtree.store.tck.FaultyStore.Call;
 import io.revtree.store.tck.FaultyStore.Fault;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -189,7 +191,7 @@ class PageIT {
     }
 
     @Test
-    void aProposalHasNoLinksThatWouldLeaveIt() {
+    void aPreviewHasNoLinksThatWouldLeaveIt() {
         try (Browser browser = Browser.open(network.server, false)) {
             browser.go(DEVICE);
             browser.find("button[aria-label='Put back vlan']").click();
@@ -248,6 +250,28 @@ class PageIT {
             network.root.remove("/devices/olt-02");
             browser.find("h1", "devices 2");
             assertThat(browser.focused().getText()).isEqualTo("devices 2");
+        }
+    }
+
+    @Test
+    void aSearchFindsAndRefusesAsTheCommandDoes() {
+        edit(
+                "Anna",
+                "Name the vendor",
+                device -> device.setVendor("Fjord Optics").setVlan(7));
+        try (Browser browser = Browser.open(network.server, false)) {
+            for (String text : List.of(
+                    "vendor=Fjord Optics",
+                    "vendor=\"Fjord Optics\"",
+                    "'/devices/*' 'vendor=Fjord Optics'",
+                    "vendor = Fjord Optics vlan = 7 /devices/*")) {
+                browser.go("/find?text=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
+                assertThat(browser.address()).as(text).isEqualTo(DEVICE);
+            }
+            browser.press("/", "/devices/* vlna=7", Keys.ENTER);
+            assertThat(browser.find("main .problem").getText()).contains("has no field vlna", "vlan");
+            browser.go("/find?text=admin_state=disabled");
+            assertThat(browser.find("main .problem").getText()).contains("ENABLED", "DISABLED");
         }
     }
 

@@ -1,19 +1,55 @@
 // Searches: by key, by pattern and by value.
 import {html, nothing} from './lit/lit-html.js';
-import {get} from './api.js';
+import {asProblem, get} from './api.js';
 import {commitAt, state} from './heading.js';
 import * as places from './places.js';
+import {parseSearch} from './search-text.js';
 import {text} from './values.js';
 
 const FIELDS = 5;
 const BEGINNINGS = 20;
 
+const HINTS = [
+  ['onu-07', 'keys that begin like this'],
+  ['/devices/*', 'all devices'],
+  ['/devices/* vlan=7', 'those with this value'],
+  ['model=null', 'nodes without this field'],
+  ['/**', 'everything'],
+];
+
+const hints = html`<dl class="hints">
+  ${HINTS.map(
+    ([example, meaning]) =>
+      html`<div>
+        <dt><code>${example}</code></dt>
+        <dd>${meaning}</dd>
+      </div>`,
+  )}
+</dl>`;
+
 /** @type {ViewLoader} */
 export async function findView(_page, url) {
+  try {
+    return await results(url);
+  } catch (caught) {
+    const {status, message} = asProblem(caught);
+    if (![400, 404, 422].includes(status)) throw caught;
+    return {
+      title: 'Search',
+      content: html`<div class="head"><h1 tabindex="-1">This cannot be searched for</h1></div>
+        <p class="problem" role="alert">${message}</p>
+        ${hints}`,
+    };
+  }
+}
+
+/**
+ * @param {URL} url
+ * @returns {ReturnType<ViewLoader>}
+ */
+async function results(url) {
   const given = url.searchParams.get('text') ?? '';
-  const words = given.split(/\s+/).filter(Boolean);
-  const where = words.filter((word) => word.includes('='));
-  const place = words.filter((word) => !word.includes('=')).join(' ');
+  const {place, where} = parseSearch(given);
   const at = url.searchParams.get('at') ?? '';
   const after = url.searchParams.get('after') ?? '';
   const isKey = place && !place.startsWith('/');
@@ -84,24 +120,7 @@ export async function findView(_page, url) {
             </p>`
           : nothing
       }
-      <dl class="hints">
-        <div>
-          <dt><code>onu-07</code></dt>
-          <dd>keys that begin like this</dd>
-        </div>
-        <div>
-          <dt><code>/devices/*</code></dt>
-          <dd>all devices</dd>
-        </div>
-        <div>
-          <dt><code>/devices/* vlan=7</code></dt>
-          <dd>those with this value</dd>
-        </div>
-        <div>
-          <dt><code>/**</code></dt>
-          <dd>everything</dd>
-        </div>
-      </dl>`,
+      ${hints}`,
   };
 }
 
