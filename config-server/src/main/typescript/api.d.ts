@@ -43,8 +43,22 @@ interface Conflict {
   theirs?: Values;
 }
 
+/** An objection of a check. */
+interface Violation {
+  path: string;
+  field?: string;
+  rule: string;
+  message: string;
+}
+
 /** The answer to a dry run. */
 interface Preview extends Changes {
+  /** Absent while there are conflicts. */
+  change_id?: string;
+  violations: Violation[];
+  violation_count: number;
+  /** The commit that an undo takes back. */
+  undone?: Commit;
   conflicts: Conflict[];
 }
 

@@ -12,7 +12,7 @@ interface Page {
   /** Shows the same place again, as it is now. */
   again(): Promise<void>;
   /** Shows a change before it is made. Resolves to the commit, or to null if there is none. */
-  propose(change: Proposal): Promise<Changes | null>;
+  preview(change: PendingChange): Promise<Changes | null>;
   /** Returns the handler of a button, which shows why an action was not done. */
   action(run: () => Promise<unknown>): () => Promise<void>;
 }
@@ -65,7 +65,7 @@ interface Write {
 }
 
 /** A change that the user sees before it is made. */
-interface Proposal {
+interface PendingChange {
   title: string;
   /** The text of the button. */
   action: string;
@@ -73,10 +73,12 @@ interface Proposal {
   message: string;
   /** The place that is changed, if the change is made from a state that the user has seen. */
   seen?: Seen;
-  /** The names of the two sides of a conflict: the branch, and this change. */
-  sides: [string, string];
+  /** The names of the two sides of a conflict: the branch, and this change. Absent if it cannot have conflicts. */
+  sides?: [string, string];
   /** Returns the request for the id of the newest commit. */
   request(newest: string): Write | Promise<Write>;
+  /** Is called if the user leaves the change while it has violations. */
+  refused?(preview: Preview): void;
 }
 
 type Side = 'ours' | 'theirs';

@@ -71,6 +71,27 @@ class PageConcurrencyIT {
     }
 
     @Test
+    void anUndoTakesBackOnlyTheChangeThatItShowed() {
+        colleaguePatches(DEVICE + "?message=First", "{\"vlan\": 12}");
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go(DEVICE);
+            browser.find("main button", "Undo the last change").click();
+            browser.find("dialog .undone", "First");
+            browser.hold("/v1/undo");
+            browser.find("dialog button.main").click();
+            browser.awaitHeld();
+            colleaguePatches(DEVICE + "?message=Second", "{\"vlan\": 13}");
+            browser.release();
+            browser.find("dialog .problem", "in the meantime");
+            browser.find("dialog .undone", "Second");
+            assertThat(device().getVlan()).isEqualTo(13);
+
+            browser.commit();
+            assertThat(device().getVlan()).isEqualTo(12);
+        }
+    }
+
+    @Test
     void buttonsActOnTheStateThatWasShown() {
         colleaguePatches(DEVICE, "{\"vlan\": 12, \"vendor\": \"Lumen\"}");
         try (Browser browser = Browser.open(network.server, false)) {

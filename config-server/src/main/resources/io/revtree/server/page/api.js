@@ -1,7 +1,7 @@
 // Requests to the server.
 import {toJson} from './json.js';
 
-/** The path under which the browser reaches the server: empty, or the prefix of a proxy. The scripts are one level below. */
+/** The path of the server in the browser: empty, or the prefix of a proxy. The scripts are one level below. */
 export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 
 /** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */

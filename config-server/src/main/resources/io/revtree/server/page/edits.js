@@ -1,7 +1,8 @@
-// Changes to a node, as proposals for the user to see before they are made. Each is made from the state that the user has
-// seen, and the server merges it with the commits since. The suggested messages have no values, which may be secrets.
+// Changes to a node, which the user sees before they are made. Each is made from the state that the user has seen, and
+// the server merges it with the commits since. The suggested messages have no values, which may be secrets.
 import {withQuery} from './api.js';
 import {baseOf} from './bases.js';
+import {showViolations} from './form.js';
 import * as places from './places.js';
 import {follow} from './positions.js';
 
@@ -17,15 +18,15 @@ const SIDES = ['the other change', 'your change'];
  */
 
 /**
- * Proposes one edit at a place. Resolves to the commit with the path that the place has then, or to null if there is none.
+ * Previews one edit at a place. Resolves to the commit with the path that the place has then, or to null if there is none.
  * @param {Page} page
  * @param {Seen} seen
  * @param {Edit} edit
- * @param {Pick<Proposal, 'title' | 'action' | 'message'>} texts
+ * @param {Pick<PendingChange, 'title' | 'action' | 'message'>} texts
  */
-async function propose(page, seen, edit, texts) {
+async function preview(page, seen, edit, texts) {
   let path = seen.place.path;
-  const made = await page.propose({
+  const made = await page.preview({
     ...texts,
     seen,
     sides: SIDES,
@@ -35,8 +36,23 @@ async function propose(page, seen, edit, texts) {
       const value = edit.changed && {...(target.values ?? edit.values), ...edit.changed};
       return {url: '/v1/commits', body: {base: target.base, edits: [{op: edit.op, path, value}]}};
     },
+    refused({changes, violations}) {
+      const node = edit.op === 'add' ? addedPath(path, changes) : path;
+      showViolations(violations.filter((one) => one.path === node));
+    },
   });
   return made && {path, changes: made.changes};
+}
+
+/**
+ * Returns the path of the child that changes add to a container. Without a key, it is the last one.
+ * @param {string} container
+ * @param {Change[]} changes
+ */
+function addedPath(container, changes) {
+  const list = changes.find(({kind, path}) => kind === 'LIST' && path === container);
+  if (list) return places.child(container, String(list.after?.[list.fields[0]].length - 1));
+  return changes.find(({kind}) => kind === 'ADD')?.path;
 }
 
 /**
@@ -66,7 +82,7 @@ function put(fields, values, changed) {
 }
 
 /**
- * Proposes the values that a user has edited.
+ * Previews the values that a user has edited.
  * @param {Page} page
  * @param {Seen} seen
  * @param {Values} values
@@ -74,7 +90,7 @@ function put(fields, values, changed) {
  */
 export function edit(page, seen, values, changed) {
   const {path, fields} = seen.place;
-  return propose(page, seen, put(fields, values, changed), {
+  return preview(page, seen, put(fields, values, changed), {
     title: `Change ${places.title(path)}`,
     action: 'Save',
     message: `Set ${Object.keys(changed).join(', ')} of ${path}`,
@@ -82,7 +98,7 @@ export function edit(page, seen, values, changed) {
 }
 
 /**
- * Proposes the value that a field had in an earlier state; of a oneof, all fields.
+ * Previews the value that a field had in an earlier state; of a oneof, all fields.
  * @param {Page} page
  * @param {Seen} seen
  * @param {Values} values the fields in the newest state that the user has seen
@@ -92,7 +108,7 @@ export function edit(page, seen, values, changed) {
 export function putBack(page, seen, values, field, earlier) {
   const {path, fields} = seen.place;
   const together = field.oneof ? fields.filter((one) => one.oneof === field.oneof) : [field];
-  return propose(page, seen, put(fields, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]]))), {
+  return preview(page, seen, put(fields, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]]))), {
     title: `Put ${field.name} back`,
     action: 'Put back',
     message: `Put ${field.name} of ${path} back`,
@@ -100,14 +116,14 @@ export function putBack(page, seen, values, field, earlier) {
 }
 
 /**
- * Proposes an earlier state of a place with everything below it.
+ * Previews an earlier state of a place with everything below it.
  * @param {Page} page
  * @param {Seen} seen
  * @param {string} rev
  * @param {string} title
  */
 export const restore = (page, seen, rev, title) =>
-  page.propose({
+  page.preview({
     title,
     action: 'Put back',
     message: `Restore ${seen.place.path}`,
@@ -119,11 +135,24 @@ export const restore = (page, seen, rev, title) =>
   });
 
 /**
+ * Previews the undo of the newest change at a place or below it. Another undo goes one commit further back.
+ * @param {Page} page
+ * @param {string} path
+ */
+export const undo = (page, path) =>
+  page.preview({
+    title: `Undo the last change of ${places.title(path)}`,
+    action: 'Undo',
+    message: `Undo the last change of ${path}`,
+    request: () => ({url: withQuery('/v1/undo', {path})}),
+  });
+
+/**
  * @param {Page} page
  * @param {Seen} seen
  */
 export const remove = (page, seen) =>
-  propose(
+  preview(
     page,
     seen,
     {op: 'remove'},
@@ -135,7 +164,7 @@ export const remove = (page, seen) =>
   );
 
 /**
- * Proposes a new child of a container.
+ * Previews a new child of a container.
  * @param {Page} page
  * @param {Seen} seen
  * @param {Values} value
@@ -146,7 +175,7 @@ export function add(page, seen, value) {
     .filter((field) => field.key)
     .map(({name}) => value[name])
     .join(',');
-  return propose(
+  return preview(
     page,
     seen,
     {op: 'add', changed: value},

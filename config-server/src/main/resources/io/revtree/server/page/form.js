@@ -1,8 +1,9 @@
 // Forms for the fields of a node, by their types.
-import {html, nothing} from './lit/lit-html.js';
+import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, Problem} from './api.js';
 import {element, elements, report, submitted} from './dom.js';
 import {toJson, TypedJson} from './json.js';
+import {atField} from './violations.js';
 
 /** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} Control */
 
@@ -35,6 +36,7 @@ export function form(page, fields, values, back, submit) {
   const send = async (event) => {
     const shown = submitted(event);
     showProblem(shown, null);
+    showViolations([]);
     try {
       const next = await submit(changedValues(fields));
       if (next) await page.go(next, {discards: true});
@@ -45,6 +47,7 @@ export function form(page, fields, values, back, submit) {
   /** @param {Event & {target: Control, currentTarget: HTMLFormElement}} event */
   const edited = ({target, currentTarget}) => {
     showProblem(currentTarget, null);
+    showAt(target, []);
     emptyRivals(fields, target);
   };
   return html`<form class="fields panel" @submit=${send} @input=${edited}>
@@ -56,7 +59,10 @@ export function form(page, fields, values, back, submit) {
               <th scope="row">
                 <label for="field-${i}">${field.name}</label>${field.key ? html` <small>key</small>` : nothing}
               </th>
-              <td>${input(field, values[field.name], `field-${i}`)}</td>
+              <td>
+                ${input(field, values[field.name], `field-${i}`)}
+                <div id="field-${i}-violations"></div>
+              </td>
             </tr>`,
         )}
       </tbody>
@@ -70,6 +76,30 @@ export function form(page, fields, values, back, submit) {
 }
 
 /**
+ * Marks a control as invalid by the id of the element that says why; null removes the mark.
+ * @param {Control} control
+ * @param {string | null} reason
+ */
+function mark(control, reason) {
+  if (reason) {
+    control.setAttribute('aria-invalid', 'true');
+    control.setAttribute('aria-describedby', reason);
+  } else {
+    control.removeAttribute('aria-invalid');
+    control.removeAttribute('aria-describedby');
+  }
+}
+
+/**
+ * Gives a control the focus, in the middle of the window. At its lower edge, the form's buttons would cover it.
+ * @param {HTMLElement | null} control
+ */
+function reveal(control) {
+  control?.focus({preventScroll: true});
+  control?.scrollIntoView({block: 'center'});
+}
+
+/**
  * Shows a problem and marks its field; null clears both.
  * @param {HTMLFormElement} shown
  * @param {Problem | null} problem
@@ -78,14 +108,32 @@ function showProblem(shown, problem) {
   report(shown, problem?.message ?? '');
   for (const control of controls()) {
     if (control.name === problem?.field) {
-      control.setAttribute('aria-invalid', 'true');
-      control.setAttribute('aria-describedby', 'field-problem');
-      control.focus();
-    } else {
-      control.removeAttribute('aria-invalid');
-      control.removeAttribute('aria-describedby');
+      mark(control, 'field-problem');
+      reveal(control);
+    } else if (control.getAttribute('aria-describedby') === 'field-problem') {
+      mark(control, null);
     }
   }
+}
+
+/**
+ * Shows the violations of a node at the fields of its form, if one is shown. Each stays until its field is edited.
+ * @param {Violation[]} violations
+ */
+export function showViolations(violations) {
+  for (const control of controls()) showAt(control, violations);
+  reveal(element('form.fields [aria-invalid]'));
+}
+
+/**
+ * @param {Control} control
+ * @param {Violation[]} violations
+ */
+function showAt(control, violations) {
+  const below = /** @type {HTMLElement} */ (element(`#${control.id}-violations`));
+  const content = atField(violations, control.name);
+  render(content, below);
+  mark(control, content === nothing ? null : below.id);
 }
 
 /**

@@ -15,7 +15,7 @@ export async function commitView(page, url) {
   const title = firstLine(commit);
   const rest = commit.message.slice(title.length).trim();
   const undo = () =>
-    page.propose({
+    page.preview({
       title: 'Undo this commit',
       action: 'Undo',
       message: `Revert "${title}"`,

@@ -12,8 +12,9 @@ import {commitView, logView} from './history.js';
 import {listenToKeys, showKeys} from './keys.js';
 import {live} from './live.js';
 import {loginForm} from './login.js';
-import {proposal} from './proposal.js';
+import {preview} from './preview.js';
 import {refsView} from './refs.js';
+import {parseSearch} from './search-text.js';
 import {treeView} from './tree.js';
 
 /** @type {Map<string, ViewLoader>} */
@@ -58,7 +59,7 @@ const page = {
     await show({scroll: 0});
   },
   again: () => show({isUpdate: true}),
-  propose: (change) => proposal(page, change),
+  preview: (change) => preview(page, change),
   action: (run) => async () => {
     tell('');
     try {
@@ -248,8 +249,9 @@ function search(from, text) {
   if (!text) return;
   // A search stays in the branch or revision that is shown.
   const at = /^\/(tree|find)/.test(places.route(from)) ? from.searchParams.get('at') : null;
-  const isPlace = text.startsWith('/') && !text.includes('*') && !text.includes('=');
-  page.go(isPlace ? places.href(text, at) : places.link('/find', {text, at}));
+  const {place, where} = parseSearch(text);
+  const isPath = place.startsWith('/') && !place.includes('*') && !where.length;
+  page.go(isPath ? places.href(place, at) : places.link('/find', {text, at}));
 }
 
 // The way back: each entry of the browser's history has its own position, and the place that one comes from is marked.

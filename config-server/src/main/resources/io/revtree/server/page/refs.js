@@ -61,7 +61,7 @@ export async function refsView(page) {
       class="small"
       aria-label="Merge into ${branch}: ${name}"
       @click=${page.action(() =>
-        page.propose({
+        page.preview({
           title: `Merge ${name} into ${branch}`,
           action: 'Merge',
           message: `Merge ${name}`,

@@ -65,6 +65,7 @@ async function node(page, url, seen, isUpdate) {
   const isEdited = !at && url.searchParams.has('edit') && page.canWrite();
   const [latest] = log.commits;
   const earlier = before.get(latest?.id) && latest.parents[0];
+  const canUndo = !at && !isEdited && page.canWrite() && latest?.parents.length > 0;
   const remove = async () => {
     const made = await edits.remove(page, seen);
     if (made) await page.go(places.href(places.above(made.path)));
@@ -104,7 +105,10 @@ async function node(page, url, seen, isUpdate) {
         : fields(page, seen, {values, now: isShifted ? null : now, origins, changed})
     }
     ${children(seen)}
-    <h2>History</h2>
+    <div class="section">
+      <h2>History</h2>
+      ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}
+    </div>
     ${steps(path, log, before, after)}`;
 }
 

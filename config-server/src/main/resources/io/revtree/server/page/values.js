@@ -98,11 +98,17 @@ export const differing = (before, after) =>
 
 const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'changed'};
 
+/** @typedef {(change: Change, field: string) => unknown} NoteOf */
+
 /**
- * Shows changes, each with the values before and after. A link to its place would leave what the user is doing.
+ * Shows changes, each with the values before and after.
  * @param {Change[]} list
+ * @param {number} count
+ * @param {object} options
+ * @param {boolean} [options.isLinked] false where a link to the place would leave what the user is doing
+ * @param {NoteOf} [options.noteOf] returns the content below a field, or nothing
  */
-export function changes(list, count = list.length, isLinked = true) {
+export function changes(list, count = list.length, {isLinked = true, noteOf = () => nothing} = {}) {
   if (!list.length) return html`<p class="empty panel">There is no difference.</p>`;
   return html`<ol class="changes">
       ${list.map(
@@ -115,7 +121,7 @@ export function changes(list, count = list.length, isLinked = true) {
                   : html`<bdi>${change.path}</bdi>`
               }
             </div>
-            ${fields(change)}
+            ${fields(change, noteOf)}
           </li>`,
       )}
     </ol>
@@ -126,28 +132,46 @@ export function changes(list, count = list.length, isLinked = true) {
     }`;
 }
 
-/** @param {Change} change */
-function fields(change) {
+/**
+ * Returns the names of the fields that are shown for a change.
+ * @param {Change} change
+ */
+export const changedFields = ({kind, fields, before, after}) =>
+  kind === 'UPDATE' || kind === 'LIST'
+    ? [...new Set(fields.map((field) => field.split('.')[0]))]
+    : Object.keys(after ?? before ?? {});
+
+/**
+ * @param {Change} change
+ * @param {NoteOf} noteOf
+ */
+function fields(change, noteOf) {
   const {kind, before, after} = change;
-  const names =
-    kind === 'UPDATE' || kind === 'LIST'
-      ? [...new Set(change.fields.map((field) => field.split('.')[0]))]
-      : Object.keys(after ?? before ?? {});
   /** @param {string} name */
   const row = (name) => {
     const [old, now] =
       kind === 'LIST'
         ? itemsThatDiffer(change)
         : [shown(before?.[name], after?.[name]), shown(after?.[name], before?.[name])];
+    const note = noteOf(change, name);
+    const columns = kind === 'ADD' || kind === 'REMOVE' ? 1 : 2;
     return html`<tr>
-      <th scope="row">${name}</th>
-      ${kind === 'ADD' ? nothing : html`<td class="before">${old}</td>`}
-      ${kind === 'REMOVE' ? nothing : html`<td class="after">${now}</td>`}
-    </tr>`;
+        <th scope="row">${name}</th>
+        ${kind === 'ADD' ? nothing : html`<td class="before">${old}</td>`}
+        ${kind === 'REMOVE' ? nothing : html`<td class="after">${now}</td>`}
+      </tr>
+      ${
+        note === nothing
+          ? nothing
+          : html`<tr class="remark">
+              <td></td>
+              <td colspan=${columns}>${note}</td>
+            </tr>`
+      }`;
   };
   return html`<table>
     <tbody>
-      ${names.map(row)}
+      ${changedFields(change).map(row)}
     </tbody>
   </table>`;
 }

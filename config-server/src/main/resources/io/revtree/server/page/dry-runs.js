@@ -1,0 +1,100 @@
+// The requests of a pending change: its dry runs, and its commit.
+import {asProblem, newest, Problem, send, withQuery} from './api.js';
+import {explained} from './bases.js';
+import {isAboutChildren, pathsOf} from './conflicts.js';
+
+const TRIES = 3;
+
+/**
+ * The user's input to a change.
+ * @typedef {object} Input
+ * @property {string} message the message of the commit, which checks can read
+ * @property {Map<string, Side>} chosen the sides that win the conflicts, by their paths
+ */
+
+/**
+ * The result of the dry runs of a change.
+ * @typedef {object} DryRun
+ * @property {Conflict[]} conflicts all conflicts, also those that are decided
+ * @property {Change[]} lists the changes of containers without keys if the change wins all conflicts
+ * @property {Preview | null} result the change; null while a conflict is not decided
+ */
+
+/** @type {(request: Write, more: Query) => Promise<Preview>} */
+const post = ({url, body}, more) => send('POST', withQuery(url, more), {body});
+
+/** @type {(conflicts: Conflict[], sideOf: (path: string) => Side | undefined) => string[]} */
+const taken = (conflicts, sideOf) => pathsOf(conflicts).map((path) => `${sideOf(path)}:${path}`);
+
+/**
+ * Returns the request of a change for the newest commit.
+ * @param {PendingChange} change
+ * @param {string} message
+ * @returns {Promise<Write>}
+ */
+async function requestOf(change, message) {
+  const head = await newest();
+  const {url, body} = await change.request(head);
+  return {url: withQuery(url, {message, onto: change.sides && head}), body};
+}
+
+/**
+ * Returns the changes of containers without keys if a request wins all its conflicts. A conflict lacks their children.
+ * @param {Write} request
+ * @param {Conflict[]} conflicts
+ */
+async function listsOf(request, conflicts) {
+  if (!conflicts.some(isAboutChildren)) return [];
+  try {
+    const won = await post(request, {take: taken(conflicts, () => 'theirs'), dry_run: 'true'});
+    return won.changes.filter(({kind}) => kind === 'LIST');
+  } catch (problem) {
+    if (asProblem(problem).isPassing) throw problem;
+    return []; // other choices may be valid
+  }
+}
+
+/**
+ * Requests the dry runs: one with all conflicts, one with the choices.
+ * @param {PendingChange} change
+ * @param {Input} input
+ * @returns {Promise<DryRun>}
+ */
+async function dryRuns(change, input, tries = TRIES) {
+  const {message, chosen} = input;
+  const request = await requestOf(change, message);
+  const open = await post(request, {dry_run: 'true'});
+  const {conflicts} = open;
+  if (!conflicts.length) return {conflicts, lists: [], result: open};
+  const lists = await listsOf(request, conflicts);
+  // A choice also holds for the nodes below its path, so none is sent before each node has its own.
+  if (!conflicts.every(({path}) => chosen.has(path))) return {conflicts, lists, result: null};
+  const result = await post(request, {take: taken(conflicts, (path) => chosen.get(path)), dry_run: 'true'});
+  if (!result.conflicts.length) return {conflicts, lists, result};
+  // Conflicts that are left come from a commit after the request was made.
+  if (tries > 1) return dryRuns(change, input, tries - 1);
+  throw new Problem(409, `Others keep changing ${result.conflicts[0].path}. Cancel, and try again later.`);
+}
+
+/**
+ * Returns the change as it would be committed now.
+ * @type {(change: PendingChange, input: Input) => Promise<DryRun>}
+ */
+export const dryRun = (change, input) =>
+  dryRuns(change, input).catch((problem) => {
+    throw change.seen ? explained(change.seen, problem) : problem;
+  });
+
+/**
+ * Commits the change of a dry run; the server refuses any other by its id. The request is made anew, since a prune may
+ * have dropped its base, and a child without a key may have moved.
+ * @param {PendingChange} change
+ * @param {Input} input
+ * @param {DryRun} shown
+ * @returns {Promise<Changes>}
+ */
+export const commit = async (change, {message, chosen}, {conflicts, result}) =>
+  post(await requestOf(change, message), {
+    take: taken(conflicts, (path) => chosen.get(path)),
+    expect: result?.change_id,
+  });

@@ -1,0 +1,136 @@
+// The dialog that shows a change before it is made, asks for a message, and decides conflicts.
+import {html, nothing, render} from './lit/lit-html.js';
+import {asProblem} from './api.js';
+import {choices} from './conflicts.js';
+import {element, submitted} from './dom.js';
+import {commit, dryRun} from './dry-runs.js';
+import {firstLine, time} from './values.js';
+import {checkedChanges, verdict} from './violations.js';
+
+const OVERTAKEN = 'Somebody changed this in the meantime. Above is what would change now.';
+const MESSAGE_MAX = 200;
+
+/** @param {Commit} undone */
+const takenBack = (undone) =>
+  html`<p class="undone">
+    This takes back the change by <b><bdi>${undone.author}</bdi></b
+    >, ${time(undone.time)} ${undone.message ? html`(<bdi>${firstLine(undone)}</bdi>)` : nothing}
+  </p>`;
+
+/**
+ * Shows a change, and commits it if the user wants it. If others alter it meanwhile, the user sees the new change and
+ * decides again. Resolves to the commit, or to null if there is none.
+ * @param {Page} page
+ * @param {PendingChange} change
+ * @returns {Promise<Changes | null>}
+ */
+export async function preview(page, change) {
+  const suggested = change.message.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX);
+  /** @type {Map<string, Side>} */
+  const chosen = new Map();
+  let shown = await dryRun(change, {message: suggested, chosen});
+  let refreshes = 0;
+  let waiting = 0;
+  let fault = '';
+  /** @type {Changes | null} */
+  let made = null;
+
+  const dialog = document.createElement('dialog');
+  dialog.setAttribute('aria-labelledby', 'preview-title');
+  document.body.append(dialog);
+  const draw = () => render(view(), dialog);
+  const messageField = () => /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
+  const input = () => ({message: messageField().value.trim(), chosen: new Map(chosen)});
+  const isRefused = () => !!shown.result?.violation_count;
+
+  /** Repeats the dry run. Outdated answers are ignored. */
+  const refresh = async () => {
+    const mine = ++refreshes;
+    const next = await dryRun(change, input());
+    if (mine === refreshes) shown = next;
+  };
+  /** Commits the change that is shown. A refusal is explained by the change as it would be now. */
+  const commitShown = async () => {
+    const id = shown.result?.change_id;
+    try {
+      made = await commit(change, input(), shown);
+      dialog.close();
+    } catch (caught) {
+      const problem = asProblem(caught);
+      if (problem.isPassing) throw problem;
+      await refresh();
+      if (problem.status === 409 || shown.result?.change_id !== id) fault = OVERTAKEN;
+      else if (!isRefused()) throw problem;
+    }
+  };
+  /** @param {() => Promise<void>} work */
+  const attempt = async (work) => {
+    waiting++;
+    fault = '';
+    try {
+      await work();
+    } catch (problem) {
+      fault = asProblem(problem).message;
+    }
+    waiting--;
+    draw();
+  };
+  /** @type {(path: string, side: Side) => void} */
+  const choose = (path, side) => {
+    chosen.set(path, side);
+    attempt(refresh);
+  };
+  /** @param {Event} event */
+  const submit = (event) => {
+    submitted(event);
+    if (!waiting) attempt(isRefused() ? refresh : commitShown);
+  };
+
+  const view = () => {
+    const {result, conflicts, lists} = shown;
+    const canCommit = result?.change_id && result.change_count && !isRefused();
+    return html`<form @submit=${submit}>
+      <h1 id="preview-title">${change.title}</h1>
+      <div class="plan">
+        ${result?.undone ? takenBack(result.undone) : nothing}
+        ${
+          change.sides && conflicts.length
+            ? html`${choices(conflicts, lists, change.sides, chosen, choose)}
+                <h2>The change</h2>`
+            : nothing
+        }
+        ${result ? checkedChanges(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
+      </div>
+      <div class="decision">
+        <label>Why? <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
+        ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+        ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
+        <footer>
+          <span>The commit will be by <b>${page.caller.name}</b>.</span>
+          <button type="button" @click=${() => dialog.close()}>Cancel</button>
+          ${isRefused() ? html`<button>Check again</button>` : nothing}
+          <button class="main" ?disabled=${!canCommit}>${change.action}</button>
+        </footer>
+      </div>
+    </form>`;
+  };
+
+  draw();
+  dialog.showModal();
+  messageField().focus({preventScroll: true});
+  messageField().select();
+  await new Promise((resolve) => {
+    dialog.addEventListener('close', resolve, {once: true});
+  });
+  dialog.remove();
+  if (made) {
+    // The focus has returned to the button, which means the opposite as soon as a live change or this reload is drawn.
+    const focusHeading = () => element('main h1')?.focus({preventScroll: true});
+    focusHeading();
+    await page.again();
+    focusHeading();
+  } else if (shown.result && isRefused()) {
+    change.refused?.(shown.result);
+  }
+  return made;
+}
