@@ -11,6 +11,7 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.grpc.servlet.jakarta.ServletAdapter;
 import io.grpc.servlet.jakarta.ServletServerBuilder;
+import io.revtree.server.grpc.TreeMethods.BytesMarshaller;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import jakarta.servlet.http.HttpServlet;

@@ -34,6 +34,10 @@ import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.ShowRequest;
 import io.revtree.v1.TreeProtos.UndoRequest;
 import io.revtree.v1.TreeProtos.WatchRequest;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.eclipse.jetty.http.HttpFields;
@@ -152,5 +156,24 @@ final class TreeMethods {
         return ServerMethodDefinition.create(
                 method,
                 isStreaming ? ServerCalls.asyncServerStreamingCall(body) : ServerCalls.asyncUnaryCall(body::invoke));
+    }
+
+    /** Marshaller of messages that are already encoded. */
+    enum BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
+        INSTANCE;
+
+        @Override
+        public InputStream stream(byte[] message) {
+            return new ByteArrayInputStream(message);
+        }
+
+        @Override
+        public byte[] parse(InputStream message) {
+            try {
+                return message.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }
