@@ -1,0 +1,123 @@
+package io.revtree.scenarios;
+
+import static java.util.stream.Collectors.toMap;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the answers of HTTP, and those of gRPC as JSON, into the lines of a {@link Door}. Both have the same names. */
+final class Answers {
+
+    private Answers() {}
+
+    /** Returns an answer and those to which {@code next} leads, one after the other. */
+    static Stream<JsonObject> pages(JsonObject first, Function<JsonElement, JsonObject> request) {
+        return Stream.iterate(
+                first, Objects::nonNull, page -> page.has("next") ? request.apply(page.get("next")) : null);
+    }
+
+    /** Returns the elements of a list, which may be left out if it is empty. */
+    static Stream<JsonObject> list(JsonObject answer, String name) {
+        return answer.has(name)
+                ? answer.getAsJsonArray(name).asList().stream().map(JsonElement::getAsJsonObject)
+                : Stream.empty();
+    }
+
+    /** Returns a text, which may be left out if it is empty. */
+    static String text(JsonObject answer, String name) {
+        return answer.has(name) ? answer.get(name).getAsString() : "";
+    }
+
+    static String commit(JsonObject commit) {
+        return text(commit, "author") + ": "
+                + text(commit, "message").lines().findFirst().orElse("");
+    }
+
+    /** Returns the commits of an object that has nothing else. */
+    static Map<String, String> commits(JsonObject byName) {
+        return byName.entrySet().stream()
+                .collect(toMap(
+                        Map.Entry::getKey, entry -> commit(entry.getValue().getAsJsonObject())));
+    }
+
+    static String event(JsonObject commit, JsonObject change) {
+        return text(commit, "author") + ": " + text(change, "kind") + " " + text(change, "path");
+    }
+
+    /**
+     * Returns the outcome of a write.
+     *
+     * @param commit the place of the commit in the answer, if it has one
+     */
+    static Outcome outcome(JsonObject answer, JsonObject commit) {
+        return switch (text(answer, "outcome")) {
+            case "committed", "COMMITTED" -> Outcome.committed(text(commit, "id"));
+            case "unchanged", "UNCHANGED" -> Outcome.UNCHANGED;
+            case "previewed", "PREVIEWED" ->
+                new Outcome(Outcome.Kind.PREVIEWED, text(answer, "change_id"), lines(answer));
+            default -> throw new AssertionError("the answer has no outcome: " + answer);
+        };
+    }
+
+    /** Returns the changes, conflicts and violations of an answer or a fault. */
+    static List<String> lines(JsonObject answer) {
+        return Stream.of(
+                        list(answer, "changes").flatMap(Answers::change),
+                        list(answer, "conflicts").map(Answers::conflict),
+                        list(answer, "violations").map(Answers::violation))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    static Stream<String> change(JsonObject change) {
+        String path = text(change, "path");
+        return switch (text(change, "kind")) {
+            case "ADD" -> Stream.of("+ " + path + " " + change.get("after"));
+            case "REMOVE" -> Stream.of("- " + path + " " + change.get("before"));
+            case "LIST" -> Stream.of("~ " + path + beforeAndAfter(change, path.substring(path.lastIndexOf('/') + 1)));
+            default ->
+                change.getAsJsonArray("fields").asList().stream()
+                        .map(JsonElement::getAsString)
+                        .map(field -> "~ " + path + " " + field + beforeAndAfter(change, field));
+        };
+    }
+
+    private static String beforeAndAfter(JsonObject change, String field) {
+        return ": " + value(change.get("before"), field) + " -> " + value(change.get("after"), field);
+    }
+
+    private static String conflict(JsonObject conflict) {
+        String field = text(conflict, "field");
+        return "! " + place(conflict) + ": base " + value(conflict.get("base"), field) + ", ours "
+                + value(conflict.get("ours"), field) + ", theirs " + value(conflict.get("theirs"), field);
+    }
+
+    private static String violation(JsonObject violation) {
+        return "! " + place(violation) + ": " + text(violation, "message") + " (" + text(violation, "rule") + ")";
+    }
+
+    private static String place(JsonObject finding) {
+        return (text(finding, "path") + " " + text(finding, "field")).strip();
+    }
+
+    /** Returns the value of a field such as {@code limits.cpu}; of the empty field, the whole node. */
+    private static String value(@Nullable JsonElement node, String field) {
+        if (node == null) {
+            return "absent";
+        }
+        JsonElement value = node;
+        for (String name : field.isEmpty() ? new String[0] : field.split("\\.", -1)) {
+            value = value.getAsJsonObject().get(name);
+            if (value == null) {
+                return "unset";
+            }
+        }
+        return value.toString();
+    }
+}

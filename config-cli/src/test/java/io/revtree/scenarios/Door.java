@@ -1,0 +1,68 @@
+package io.revtree.scenarios;
+
+import com.google.gson.JsonElement;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * One way into a tree, for one caller. Changes, conflicts and violations are lines as the shell prints them; a commit is its author
+ * and the first line of its message, as in {@code anna: scale up}. Each method throws a {@link Refusal} for a fault. Thread-safe.
+ */
+interface Door {
+
+    /** The size of pages, so small that the lists of most scenarios have several. */
+    int PAGE_SIZE = 2;
+
+    /** The doors of the product. */
+    enum Kind {
+        STORE_SHELL,
+        SERVER_SHELL,
+        HTTP,
+        GRPC
+    }
+
+    /** The kinds of refs. */
+    enum Ref {
+        TAG,
+        BRANCH
+    }
+
+    Kind kind();
+
+    /** Returns a node with so many levels of children; -1 is all. */
+    JsonElement get(String path, String revision, int depth);
+
+    /** Returns the newest own fields of a node. */
+    default JsonElement get(String path) {
+        return get(path, "main", 0);
+    }
+
+    /** Returns the keys of a container. A further page is requested when the stream reaches it. */
+    Stream<String> keys(String container, String revision);
+
+    /** Returns the paths of the nodes that match a pattern and have values such as {@code replicas=2}. */
+    List<String> find(String pattern, String revision, String... values);
+
+    /** Returns the commits that changed a place, newest first. */
+    List<String> log(String path, String revision);
+
+    /** Returns the changes of a place between two revisions. */
+    List<String> diff(String from, String to, String path);
+
+    /** Returns for each field of a node the commit that set it. */
+    Map<String, String> blame(String path, String revision);
+
+    Outcome write(Write write);
+
+    /** Returns the tags or the branches with their commits. */
+    Map<String, String> refs(Ref kind);
+
+    /** Sets a tag, or creates a branch. */
+    void setRef(Ref kind, String name, String revision);
+
+    void deleteRef(Ref kind, String name);
+
+    /** Waits for so many changes after a commit, and returns each as in {@code anna: UPDATE /services/db}. */
+    List<String> watch(String pattern, String from, int count);
+}

@@ -1,0 +1,287 @@
+package io.revtree.scenarios;
+
+import static io.revtree.scenarios.Answers.list;
+import static io.revtree.scenarios.Answers.text;
+import static java.util.stream.Collectors.toMap;
+
+import com.google.common.collect.Streams;
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.protobuf.Any;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.protobuf.StatusProto;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import io.revtree.v1.TreeProtos;
+import io.revtree.v1.TreeProtos.GetSchemaResponse;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The service of {@code tree.proto}, by the client of grpc-java. Messages are written and read as JSON, with the types that the
+ * server has named for the revision of a call, as grpcurl does it.
+ */
+final class GrpcDoor implements Door {
+
+    private static final Descriptors.ServiceDescriptor TREE =
+            TreeProtos.getDescriptor().findServiceByName("Tree");
+    private static final TypeRegistry NO_TYPES = TypeRegistry.getEmptyTypeRegistry();
+
+    private final Channel channel;
+
+    GrpcDoor(Channel connection, String token) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
+        channel = ClientInterceptors.intercept(connection, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.GRPC;
+    }
+
+    @Override
+    public JsonElement get(String path, String revision, int depth) {
+        return call("Get", Map.<String, Object>of("path", path, "at", revision, "depth", depth), revision)
+                .get("value");
+    }
+
+    @Override
+    public Stream<String> keys(String container, String revision) {
+        return pages(
+                        "List",
+                        Map.<String, Object>of("path", container, "at", revision, "limit", PAGE_SIZE),
+                        revision,
+                        "items")
+                .map(item -> text(item, "key"));
+    }
+
+    @Override
+    public List<String> find(String pattern, String revision, String... values) {
+        Map<String, Object> request = Map.of("pattern", pattern, "at", revision, "where", values, "limit", PAGE_SIZE);
+        return pages("Find", request, revision, "nodes")
+                .map(node -> text(node, "path"))
+                .toList();
+    }
+
+    @Override
+    public List<String> log(String path, String revision) {
+        return pages(
+                        "Log",
+                        Map.<String, Object>of("path", path, "at", revision, "limit", PAGE_SIZE),
+                        revision,
+                        "commits")
+                .map(Answers::commit)
+                .toList();
+    }
+
+    @Override
+    public List<String> diff(String from, String to, String path) {
+        return stream("Diff", Map.of("from", from, "to", to, "path", path), to)
+                .flatMap(Answers::change)
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> blame(String path, String revision) {
+        return Answers.commits(
+                call("Blame", Map.of("path", path, "at", revision), revision).getAsJsonObject("fields"));
+    }
+
+    @Override
+    public Outcome write(Write write) {
+        Map<String, Object> request = new HashMap<>();
+        List<String> choices = new ArrayList<>();
+        for (Map.Entry<String, String> option : write.options()) {
+            if (option.getKey().equals("take")) {
+                choices.add(option.getValue());
+                request.put("take", choices);
+            } else {
+                request.put(option.getKey(), option.getValue());
+            }
+        }
+        request.put("dry_run", write.isDryRun());
+        request.putAll(arguments(write));
+        String method = switch (write.verb()) {
+            case PATCH, ADD, REPLACE, REMOVE -> "Commit";
+            case RESTORE -> "Restore";
+            case UNDO -> "Undo";
+            case MERGE -> "Merge";
+            case REVERT -> "Revert";
+            case CHERRY_PICK -> "CherryPick";
+        };
+        JsonObject answer = call(method, request, write.branch());
+        return Answers.outcome(answer, answer.getAsJsonObject("commit"));
+    }
+
+    private Map<String, Object> arguments(Write write) {
+        return switch (write.verb()) {
+            case PATCH -> edit(write, "patch", node(write));
+            case ADD -> edit(write, "add", node(write));
+            case REPLACE -> edit(write, "put_all", node(write));
+            case REMOVE -> edit(write, "remove", new JsonObject());
+            case RESTORE -> Map.of("path", write.path(), "rev", write.revision());
+            case UNDO -> Map.of("path", write.path());
+            case MERGE, REVERT, CHERRY_PICK -> Map.of("rev", write.revision());
+        };
+    }
+
+    private static Map<String, Object> edit(Write write, String name, JsonObject value) {
+        return Map.of("edits", List.of(Map.<String, Object>of("path", write.path(), name, value)));
+    }
+
+    /** Returns the value of a write as an {@code Any}. */
+    private JsonObject node(Write write) {
+        JsonObject node = write.value().getAsJsonObject().deepCopy();
+        node.addProperty(
+                "@type",
+                "type.googleapis.com/" + schema(write.path(), write.branch()).getType());
+        return node;
+    }
+
+    @Override
+    public Map<String, String> refs(Ref kind) {
+        return list(call(kind == Ref.TAG ? "ListTags" : "ListBranches", Map.of(), "main"), "refs")
+                .collect(toMap(ref -> text(ref, "name"), ref -> Answers.commit(ref.getAsJsonObject("commit"))));
+    }
+
+    @Override
+    public void setRef(Ref kind, String name, String revision) {
+        call(kind == Ref.TAG ? "SetTag" : "CreateBranch", Map.of("name", name, "at", revision), "main");
+    }
+
+    @Override
+    public void deleteRef(Ref kind, String name) {
+        call(kind == Ref.TAG ? "DeleteTag" : "DeleteBranch", Map.of("name", name), "main");
+    }
+
+    @Override
+    public List<String> watch(String pattern, String from, int count) {
+        return stream("Watch", Map.of("pattern", pattern, "from", from), "main")
+                .filter(event -> event.has("commit"))
+                .map(event -> event.getAsJsonObject("commit"))
+                .flatMap(result ->
+                        list(result, "changes").map(change -> Answers.event(result.getAsJsonObject("commit"), change)))
+                .limit(count)
+                .toList();
+    }
+
+    private Stream<JsonObject> pages(String method, Object request, String revision, String field) {
+        return Answers.pages(call(method, request, revision), next -> call(method, next, revision))
+                .flatMap(page -> list(page, field));
+    }
+
+    private JsonObject call(String method, Object request, String revision) {
+        return stream(method, request, revision).toList().get(0);
+    }
+
+    private Stream<JsonObject> stream(String method, Object request, String revision) {
+        TypeRegistry types = types(revision);
+        return send(method, request, types).map(answer -> json(answer, types));
+    }
+
+    /** Starts a call, and returns its answers as they arrive. */
+    private Stream<Message> send(String name, Object request, TypeRegistry types) {
+        Descriptors.MethodDescriptor declared = Objects.requireNonNull(TREE.findMethodByName(name), name);
+        Message.Builder message = DynamicMessage.newBuilder(declared.getInputType());
+        MethodDescriptor<Message, Message> method = MethodDescriptor.<Message, Message>newBuilder(
+                        ProtoUtils.marshaller(message.getDefaultInstanceForType()),
+                        ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(declared.getOutputType())))
+                .setFullMethodName(TREE.getFullName() + "/" + name)
+                .setType(declared.isServerStreaming() ? MethodType.SERVER_STREAMING : MethodType.UNARY)
+                .build();
+        try {
+            JsonFormat.parser().usingTypeRegistry(types).merge(new Gson().toJson(request), message);
+            Iterator<Message> answers =
+                    ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, message.build());
+            boolean unused = answers.hasNext(); // A refusal arrives in place of the first answer.
+            return Streams.stream(answers);
+        } catch (StatusRuntimeException e) {
+            throw refusal(e, types);
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Refusal refusal(StatusRuntimeException status, TypeRegistry types) {
+        try {
+            Any details = Objects.requireNonNull(StatusProto.fromThrowable(status), status::toString)
+                    .getDetails(0);
+            JsonObject fault = json(details.unpack(TreeProtos.Fault.class), types);
+            return new Refusal(
+                    status.getStatus().getCode() + " " + text(fault, "kind"),
+                    String.valueOf(status.getStatus().getDescription()),
+                    Answers.lines(fault.has("present") ? fault.getAsJsonObject("present") : fault));
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private GetSchemaResponse schema(String path, String revision) {
+        Message answer = send("GetSchema", Map.of("path", path, "at", revision), NO_TYPES)
+                .toList()
+                .get(0);
+        try {
+            return GetSchemaResponse.parseFrom(answer.toByteString());
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the types of a revision; none if they are refused, so that the call itself has to show its fault. */
+    private TypeRegistry types(String revision) {
+        TypeRegistry.Builder types = TypeRegistry.newBuilder();
+        List<FileDescriptor> files = new ArrayList<>();
+        try {
+            for (FileDescriptorProto file : schema("/", revision).getFiles().getFileList()) {
+                FileDescriptor built = FileDescriptor.buildFrom(file, files.toArray(FileDescriptor[]::new));
+                files.add(built);
+                types.add(built.getMessageTypes());
+            }
+            return types.build();
+        } catch (Refusal e) {
+            return NO_TYPES;
+        } catch (DescriptorValidationException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Returns a message as JSON in which nodes look as over HTTP, without the names of their types. */
+    private static JsonObject json(Message message, TypeRegistry types) {
+        try {
+            String printed = JsonFormat.printer()
+                    .usingTypeRegistry(types)
+                    .preservingProtoFieldNames()
+                    .omittingInsignificantWhitespace()
+                    .print(message);
+            return JsonParser.parseString(printed.replaceAll("\"@type\":\"[^\"]*\",?", ""))
+                    .getAsJsonObject();
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.revtree.scenarios;
+
+import static io.revtree.scenarios.Answers.list;
+import static io.revtree.scenarios.Answers.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The HTTP API, by the client of the JDK.
+ *
+ * @param server the address of the server
+ * @param token the token of the caller
+ */
+record HttpDoor(URI server, String token) implements Door {
+
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @Override
+    public Kind kind() {
+        return Kind.HTTP;
+    }
+
+    @Override
+    public JsonElement get(String path, String revision, int depth) {
+        return read("/v1/tree" + path + "?depth=" + (depth < 0 ? "all" : depth) + and("at", revision));
+    }
+
+    @Override
+    public Stream<String> keys(String container, String revision) {
+        return pages("/v1/tree" + container, and("at", revision), "items").map(item -> text(item, "key"));
+    }
+
+    @Override
+    public List<String> find(String pattern, String revision, String... values) {
+        String where = Stream.of(values).map(value -> and("where", value)).collect(joining());
+        return pages("/v1/find", and("pattern", pattern) + and("at", revision) + where, "items")
+                .map(item -> text(item, "path"))
+                .toList();
+    }
+
+    @Override
+    public List<String> log(String path, String revision) {
+        return pages("/v1/log", and("path", path) + and("at", revision), "commits")
+                .map(Answers::commit)
+                .toList();
+    }
+
+    @Override
+    public List<String> diff(String from, String to, String path) {
+        return Answers.lines(read("/v1/diff" + query(and("from", from) + and("to", to) + and("path", path))));
+    }
+
+    @Override
+    public Map<String, String> blame(String path, String revision) {
+        return Answers.commits(read("/v1/blame" + query(and("path", path) + and("at", revision)))
+                .getAsJsonObject("fields"));
+    }
+
+    @Override
+    public Outcome write(Write write) {
+        String options = write.options().stream()
+                        .map(option -> and(option.getKey(), option.getValue()))
+                        .collect(joining())
+                + and("dry_run", Boolean.toString(write.isDryRun()));
+        String node = "/v1/tree" + write.path() + query(options);
+        String place = query(options + and("path", write.path()));
+        String revision = and("rev", write.revision());
+        JsonObject answer = switch (write.verb()) {
+            case PATCH -> json(send("PATCH", node, write.value()));
+            case ADD -> json(send("POST", node, write.value()));
+            case REPLACE -> json(send("PUT", node + and("depth", "all"), write.value()));
+            case REMOVE -> json(send("DELETE", node));
+            case RESTORE -> json(send("POST", "/v1/restore" + place + revision));
+            case UNDO -> json(send("POST", "/v1/undo" + place));
+            case MERGE -> json(send("POST", "/v1/merge" + query(options + revision)));
+            case REVERT -> json(send("POST", "/v1/revert" + query(options + revision)));
+            case CHERRY_PICK -> json(send("POST", "/v1/cherry-pick" + query(options + revision)));
+        };
+        return Answers.outcome(answer, answer);
+    }
+
+    @Override
+    public Map<String, String> refs(Ref kind) {
+        return Answers.commits(read(route(kind)));
+    }
+
+    @Override
+    public void setRef(Ref kind, String name, String revision) {
+        json(send("PUT", route(kind) + "/" + name + query(and("at", revision))));
+    }
+
+    @Override
+    public void deleteRef(Ref kind, String name) {
+        json(send("DELETE", route(kind) + "/" + name));
+    }
+
+    private static String route(Ref kind) {
+        return kind == Ref.TAG ? "/v1/tags" : "/v1/branches";
+    }
+
+    @Override
+    public List<String> watch(String pattern, String from, int count) {
+        try (Stream<String> events = send("GET", "/v1/watch" + query(and("pattern", pattern) + and("from", from)))) {
+            return events.filter(line -> line.startsWith("data: "))
+                    .map(line -> json(Stream.of(line.substring("data: ".length()))))
+                    .flatMap(commit -> list(commit, "changes").map(change -> Answers.event(commit, change)))
+                    .limit(count)
+                    .toList();
+        }
+    }
+
+    private Stream<JsonObject> pages(String route, String parameters, String member) {
+        return Answers.pages(read(route + "?limit=" + PAGE_SIZE + parameters), next -> read(next.getAsString()))
+                .flatMap(page -> list(page, member));
+    }
+
+    private JsonObject read(String target) {
+        return json(send("GET", target));
+    }
+
+    private Stream<String> send(String method, String target) {
+        return send(method, target, JsonNull.INSTANCE);
+    }
+
+    /** Sends a request, and returns the lines of its answer as they arrive. */
+    private Stream<String> send(String method, String target, JsonElement body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + target))
+                .header("Authorization", "Bearer " + token)
+                .method(method, BodyPublishers.noBody());
+        if (!body.isJsonNull()) {
+            request.method(method, BodyPublishers.ofString(body.toString()))
+                    .header(
+                            "Content-Type",
+                            method.equals("PATCH") ? "application/merge-patch+json" : "application/json");
+        }
+        HttpResponse<Stream<String>> response =
+                CLIENT.sendAsync(request.build(), BodyHandlers.ofLines()).join();
+        if (response.statusCode() >= 300) {
+            JsonObject problem = json(response.body());
+            throw new Refusal(
+                    response.statusCode() + " " + text(problem, "kind"),
+                    text(problem, "detail"),
+                    Answers.lines(problem));
+        }
+        return response.body();
+    }
+
+    private static JsonObject json(Stream<String> lines) {
+        String body = lines.collect(joining("\n"));
+        return body.isEmpty() ? new JsonObject() : JsonParser.parseString(body).getAsJsonObject();
+    }
+
+    private static String and(String parameter, String value) {
+        return "&" + parameter + "=" + URLEncoder.encode(value, UTF_8);
+    }
+
+    private static String query(String parameters) {
+        return "?" + parameters.substring(1);
+    }
+}

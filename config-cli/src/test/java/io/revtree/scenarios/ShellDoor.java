@@ -1,0 +1,156 @@
+package io.revtree.scenarios;
+
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.revtree.cli.CommandLineRun;
+import io.revtree.cli.CommandLineRun.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The shell, by command lines, stdout, stderr and exit codes.
+ *
+ * @param kind the kind that the environment of the shell selects
+ * @param shell the shell with that environment
+ */
+record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
+
+    private static final Pattern CHANGE_ID = Pattern.compile("change ([0-9a-f]{64})$", Pattern.MULTILINE);
+
+    @Override
+    public JsonElement get(String path, String revision, int depth) {
+        Result printed = shell.run("get", path, "--at", revision, depth < 0 ? "--deep" : "--depth=" + depth);
+        return JsonParser.parseString(succeeded(printed).out());
+    }
+
+    @Override
+    public Stream<String> keys(String container, String revision) {
+        return lines("ls", container, "--at", revision);
+    }
+
+    @Override
+    public List<String> find(String pattern, String revision, String... values) {
+        return lines(Stream.concat(Stream.of("find", "--at", revision, pattern), Stream.of(values))
+                        .toArray(String[]::new))
+                .map(ShellDoor::firstColumn)
+                .toList();
+    }
+
+    @Override
+    public List<String> log(String path, String revision) {
+        return lines("log", path, "--at", revision).map(ShellDoor::commit).toList();
+    }
+
+    @Override
+    public List<String> diff(String from, String to, String path) {
+        return lines("diff", from, to, path).toList();
+    }
+
+    @Override
+    public Map<String, String> blame(String path, String revision) {
+        return lines("blame", path, "--at", revision).collect(toMap(ShellDoor::firstColumn, ShellDoor::commit));
+    }
+
+    @Override
+    public Outcome write(Write write) {
+        List<String> words = new ArrayList<>(command(write));
+        write.options().forEach(option -> words.add("--" + option.getKey() + "=" + option.getValue()));
+        if (write.isDryRun()) {
+            words.add("--dry-run");
+        }
+        Result printed = shell.runWith(write.value().toString(), words.toArray(String[]::new));
+        if (write.isDryRun()) {
+            return previewed(printed);
+        }
+        if (succeeded(printed).out().isEmpty()) {
+            assertThat(printed.err()).contains("nothing changed");
+            return Outcome.UNCHANGED;
+        }
+        return Outcome.committed(printed.out().strip());
+    }
+
+    private static List<String> command(Write write) {
+        return switch (write.verb()) {
+            case PATCH -> List.of("set", write.path());
+            case ADD -> List.of("add", write.path());
+            case REPLACE -> List.of("import", "-", write.path());
+            case REMOVE -> List.of("rm", write.path());
+            case RESTORE -> List.of("restore", write.path(), write.revision());
+            case UNDO -> List.of("undo", write.path());
+            case MERGE -> List.of("merge", write.revision());
+            case REVERT -> List.of("revert", write.revision());
+            case CHERRY_PICK -> List.of("cherry-pick", write.revision());
+        };
+    }
+
+    /** Returns the outcome of a dry run. It exits with 1 if it has printed a conflict or a violation. */
+    private static Outcome previewed(Result printed) {
+        List<String> lines = printed.out().lines().toList();
+        if (lines.stream().anyMatch(line -> line.startsWith("! "))) {
+            assertThat(printed.code()).as(printed.command()).isEqualTo(1);
+        } else {
+            succeeded(printed);
+        }
+        Matcher change = CHANGE_ID.matcher(printed.err());
+        return new Outcome(Outcome.Kind.PREVIEWED, change.find() ? change.group(1) : "", lines);
+    }
+
+    @Override
+    public Map<String, String> refs(Ref kind) {
+        return lines(command(kind)).collect(toMap(ShellDoor::firstColumn, ShellDoor::commit));
+    }
+
+    @Override
+    public void setRef(Ref kind, String name, String revision) {
+        succeeded(shell.run(command(kind), name, revision));
+    }
+
+    @Override
+    public void deleteRef(Ref kind, String name) {
+        succeeded(shell.run(command(kind), "-d", name));
+    }
+
+    private static String command(Ref kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public List<String> watch(String pattern, String from, int count) {
+        return lines("watch", pattern, "--from", from, "-n", Integer.toString(count))
+                .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                .map(line -> Answers.event(line, line))
+                .toList();
+    }
+
+    private Stream<String> lines(String... words) {
+        return succeeded(shell.run(words)).out().lines();
+    }
+
+    private static Result succeeded(Result printed) {
+        if (printed.code() != 0) {
+            throw new Refusal(
+                    "exit " + printed.code(),
+                    printed.err(),
+                    printed.out().lines().toList());
+        }
+        return printed;
+    }
+
+    private static String firstColumn(String line) {
+        return line.substring(0, line.indexOf('\t'));
+    }
+
+    /** Returns the commit of a line whose last columns are author and message. */
+    private static String commit(String line) {
+        String[] columns = line.split("\t", -1);
+        return columns[columns.length - 2] + ": " + columns[columns.length - 1];
+    }
+}

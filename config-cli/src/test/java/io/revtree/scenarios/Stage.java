@@ -1,0 +1,184 @@
+package io.revtree.scenarios;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.revtree.ConfigRoot;
+import io.revtree.cli.CommandLineRun;
+import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tree in memory with its doors. The server starts when a door first needs it. The callers are anna and ben, who may write, and
+ * rita, who may read; the token of any other is unknown.
+ */
+final class Stage implements AutoCloseable {
+
+    private final Path folder;
+    private final String url = "memory:" + UUID.randomUUID();
+    private final KvStore store = KvStores.open(url);
+    private final UnaryOperator<ConfigRoot.Builder> program;
+    private @Nullable Served served;
+
+    private record Served(ConfigRoot root, RevtreeServer server, ManagedChannel channel, Map<String, String> tokens) {}
+
+    private Stage(Path folder, UnaryOperator<ConfigRoot.Builder> program) {
+        this.folder = folder;
+        this.program = program;
+    }
+
+    /** Returns the tree of {@code app.proto} and {@code start.yaml}, in two commits by admin. */
+    static Stage sample(Path folder) {
+        Stage stage = new Stage(folder, UnaryOperator.identity());
+        stage.administer("init", "--schema", stage.file("app.proto", resource("app.proto")), "--root", "app.Root");
+        stage.administer("import", stage.file("start.yaml", resource("start.yaml")), "-m", "start");
+        return stage;
+    }
+
+    /**
+     * Returns an exact copy of a store, with its deleted branches and unreachable objects.
+     *
+     * @param settings the settings of the program that serves the copy
+     */
+    static Stage copyOf(KvStore original, Path folder, UnaryOperator<ConfigRoot.Builder> settings) {
+        Stage copy = new Stage(folder, settings);
+        try (Stream<BlobId> blobs = original.scanBlobs()) {
+            copy.store.writeBlobs(original.readBlobs(blobs.toList()));
+        }
+        original.listRefs("").forEach((name, value) -> copy.store.compareAndSetRef(name, null, value));
+        return copy;
+    }
+
+    Stage copy(UnaryOperator<ConfigRoot.Builder> settings) {
+        return copyOf(store, folder, settings);
+    }
+
+    Door door(Door.Kind kind, String caller) {
+        return switch (kind) {
+            case STORE_SHELL -> new ShellDoor(kind, storeShell(caller));
+            case SERVER_SHELL -> new ShellDoor(kind, serverShell(caller));
+            case HTTP -> new HttpDoor(served().server().uri(), token(caller));
+            case GRPC -> new GrpcDoor(served().channel(), token(caller));
+        };
+    }
+
+    CommandLineRun storeShell(String caller) {
+        return new CommandLineRun(folder).with("REVTREE_STORE", url).with("REVTREE_AUTHOR", caller);
+    }
+
+    CommandLineRun serverShell(String caller) {
+        return new CommandLineRun(folder)
+                .with("REVTREE_STORE", "")
+                .with("REVTREE_AUTHOR", "")
+                .with("REVTREE_SERVER", served().server().uri().toString())
+                .with("REVTREE_TOKEN", token(caller));
+    }
+
+    /** Runs a command on the store itself, and returns when the server has seen its result. */
+    void administer(String... command) {
+        Result result = storeShell("admin").run(command);
+        assertThat(result.code()).as(result.err()).isZero();
+        if (served != null) {
+            served.root().refresh();
+        }
+    }
+
+    /** Gives a branch a newer schema, in which a service has a further field. */
+    void addField(String branch, String declaration) {
+        administer("schema", "--schema", file("app.proto", schemaWith(declaration)), "--branch", branch);
+    }
+
+    /** Returns {@code app.proto} with further fields of a service. */
+    static String schemaWith(String declarations) {
+        return resource("app.proto").replace("// later fields", declarations);
+    }
+
+    /** Opens the tree as a program does. */
+    ConfigRoot open() {
+        return ConfigRoot.load(store);
+    }
+
+    /** Returns the branches and tags as the store has them. */
+    List<Object> refs() {
+        return List.of(store.listRefs("heads/"), store.listRefs("tags/"));
+    }
+
+    /** Writes a file into a folder of its own, and returns its path. */
+    private String file(String name, String content) {
+        try {
+            return Files.writeString(Files.createTempDirectory(folder, null).resolve(name), content)
+                    .toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String resource(String name) {
+        try (InputStream stream = Objects.requireNonNull(Stage.class.getResourceAsStream(name), name)) {
+            return new String(stream.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String token(String caller) {
+        return served().tokens().getOrDefault(caller, "unknown");
+    }
+
+    private Served served() {
+        if (served == null) {
+            try {
+                served = serve();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return served;
+    }
+
+    private Served serve() throws IOException {
+        TokenFile file = new TokenFile(Files.createTempDirectory(folder, null).resolve("tokens"));
+        Map<String, String> tokens = Map.of(
+                "anna", file.add("anna", Role.WRITE),
+                "ben", file.add("ben", Role.WRITE),
+                "rita", file.add("rita", Role.READ));
+        ConfigRoot root = program.apply(ConfigRoot.builder(store)).load();
+        RevtreeServer server = RevtreeServer.builder(root).port(0).tokens(file).start();
+        URI uri = server.uri();
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        uri.getHost(), uri.getPort(), InsecureChannelCredentials.create())
+                .build();
+        return new Served(root, server, channel, tokens);
+    }
+
+    @Override
+    public void close() {
+        if (served != null) {
+            served.channel().shutdownNow();
+            served.server().close();
+            served.root().close();
+        }
+        store.close();
+    }
+}

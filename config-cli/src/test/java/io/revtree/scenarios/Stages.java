@@ -1,0 +1,74 @@
+package io.revtree.scenarios;
+
+import io.revtree.ConfigRoot;
+import io.revtree.store.KvStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Gives the tests of a class their stages, and closes them. That happens in the background, because a server waits a second for
+ * idle connections, which the HTTP client of JDK 17 cannot close.
+ */
+final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+
+    private final List<Stage> open = new ArrayList<>();
+    private final List<CompletableFuture<Void>> closing = new ArrayList<>();
+    private @Nullable Path folder;
+    private @Nullable Stage sample;
+
+    /**
+     * Returns a new copy of the sample tree, until the end of the test.
+     *
+     * @param settings the settings of the program that serves it
+     */
+    Stage next(UnaryOperator<ConfigRoot.Builder> settings) {
+        return untilEndOfTest(Objects.requireNonNull(sample).copy(settings));
+    }
+
+    /** Returns a copy of another tree, until the end of the test. */
+    Stage copyOf(KvStore store) {
+        return untilEndOfTest(Stage.copyOf(store, Objects.requireNonNull(folder), UnaryOperator.identity()));
+    }
+
+    private Stage untilEndOfTest(Stage stage) {
+        open.add(stage);
+        return stage;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server.requests", "warn");
+        folder = Files.createTempDirectory("scenarios");
+        sample = Stage.sample(folder);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        open.forEach(stage -> closing.add(CompletableFuture.runAsync(stage::close, task -> new Thread(task).start())));
+        open.clear();
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException {
+        closing.forEach(CompletableFuture::join);
+        Objects.requireNonNull(sample).close();
+        try (Stream<Path> files = Files.walk(Objects.requireNonNull(folder))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.revtree.scenarios;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonParser;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A request for one commit. Values are JSON in which names and simple texts need no quotes.
+ *
+ * @param verb the operation
+ * @param path the place; empty if the verb has none
+ * @param revision the revision; empty if the verb has none
+ * @param value the node or the patch; JSON's null if the verb has none
+ * @param options the options by their names in the shell, which HTTP and gRPC share
+ * @param isDryRun whether nothing is to be committed
+ */
+record Write(
+        Verb verb,
+        String path,
+        String revision,
+        JsonElement value,
+        List<Map.Entry<String, String>> options,
+        boolean isDryRun) {
+
+    enum Verb {
+        PATCH,
+        ADD,
+        REPLACE,
+        REMOVE,
+        RESTORE,
+        UNDO,
+        MERGE,
+        REVERT,
+        CHERRY_PICK
+    }
+
+    /** Returns a patch in the meaning of the door: {@code set --json}, a JSON Merge Patch, or that of gRPC. */
+    static Write patch(String path, String fields) {
+        return of(Verb.PATCH, path, "", JsonParser.parseString(fields));
+    }
+
+    static Write add(String container, String node) {
+        return of(Verb.ADD, container, "", JsonParser.parseString(node));
+    }
+
+    /** Returns a write that creates a node, or replaces it with everything below it. */
+    static Write replace(String path, String node) {
+        return of(Verb.REPLACE, path, "", JsonParser.parseString(node));
+    }
+
+    static Write remove(String path) {
+        return of(Verb.REMOVE, path, "", JsonNull.INSTANCE);
+    }
+
+    static Write restore(String path, String revision) {
+        return of(Verb.RESTORE, path, revision, JsonNull.INSTANCE);
+    }
+
+    static Write undo(String path) {
+        return of(Verb.UNDO, path, "", JsonNull.INSTANCE);
+    }
+
+    static Write merge(String revision) {
+        return of(Verb.MERGE, "", revision, JsonNull.INSTANCE);
+    }
+
+    static Write revert(String revision) {
+        return of(Verb.REVERT, "", revision, JsonNull.INSTANCE);
+    }
+
+    static Write cherryPick(String revision) {
+        return of(Verb.CHERRY_PICK, "", revision, JsonNull.INSTANCE);
+    }
+
+    private static Write of(Verb verb, String path, String revision, JsonElement value) {
+        return new Write(verb, path, revision, value, List.of(), false);
+    }
+
+    Write message(String text) {
+        return with("message", text);
+    }
+
+    Write on(String branch) {
+        return with("branch", branch);
+    }
+
+    Write take(String choice) {
+        return with("take", choice);
+    }
+
+    Write expect(String changeId) {
+        return with("expect", changeId);
+    }
+
+    Write dryRun() {
+        return new Write(verb, path, revision, value, options, true);
+    }
+
+    /** Returns the branch to which the commit goes. */
+    String branch() {
+        return options.stream()
+                .filter(option -> option.getKey().equals("branch"))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("main");
+    }
+
+    private Write with(String name, String text) {
+        List<Map.Entry<String, String>> more = Stream.concat(options.stream(), Stream.of(Map.entry(name, text)))
+                .toList();
+        return new Write(verb, path, revision, value, more, isDryRun);
+    }
+}
