@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import java.util.function.Function;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.naming.InvalidNameException;
@@ -12,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Login by the client certificate of a TLS connection, which an authority of the server has signed. Its common name is the
  * caller, whose role is that of the token of the same name. Thread-safe.
  *
- * @param callers the tokens
+ * @param tokens the login by tokens
+ * @param byName returns the caller of the token with a name
  */
-record CertificateLogin(TokenFile callers) implements Login {
+record CertificateLogin(Login tokens, Function<String, @Nullable Caller> byName) implements Login {
 
     @Override
     public @Nullable Caller caller(Request request) {
@@ -25,11 +27,11 @@ record CertificateLogin(TokenFile callers) implements Login {
         if (certificates == null || certificates.length == 0) {
             return null;
         }
-        if (TokenFile.token(request) != null) {
-            return callers.caller(request);
+        if (Login.token(request) != null) {
+            return tokens.caller(request);
         }
         String name = commonName(certificates[0]);
-        Caller known = name == null ? null : callers.named(name);
+        Caller known = name == null ? null : byName.apply(name);
         // A browser sends the certificate with requests of other pages too, as it does with cookies.
         boolean isBrowser = request.getHeaders().contains("Sec-Fetch-Site")
                 || request.getHeaders().contains("Origin");

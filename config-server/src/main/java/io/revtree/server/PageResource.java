@@ -90,7 +90,7 @@ final class PageResource {
     }
 
     private static byte @Nullable [] read(String name) {
-        try (InputStream in = PageResource.class.getResourceAsStream("page/" + name)) {
+        try (InputStream in = PageResource.class.getResourceAsStream("/io/revtree/server/page/" + name)) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Handler;
@@ -21,11 +22,16 @@ final class PathPrefix extends Handler.Wrapper {
     private static final Pattern PLAIN = Pattern.compile("(/(?!\\.\\.?(/|$))[A-Za-z0-9._~%-]+)*");
 
     private final String configured;
+    private final Predicate<String> isOwnPath;
 
-    /** @param configured the result of {@link #check}; if it is empty, a proxy can name the prefix in a header */
-    PathPrefix(String configured, Handler next) {
+    /**
+     * @param configured the result of {@link #check}; if it is empty, a proxy can name the prefix in a header
+     * @param isOwnPath tells the paths that begin like one that the server answers
+     */
+    PathPrefix(String configured, Predicate<String> isOwnPath, Handler next) {
         super(next);
         this.configured = configured;
+        this.isOwnPath = isOwnPath;
     }
 
     /**
@@ -33,9 +39,9 @@ final class PathPrefix extends Handler.Wrapper {
      *
      * @throws IllegalArgumentException if it is not a plain path, or begins like one of the server's own
      */
-    static String check(String given) {
+    static String check(String given, Predicate<String> isOwnPath) {
         String prefix = plain(given);
-        if (prefix == null || isOwn(prefix)) {
+        if (prefix == null || (!prefix.isEmpty() && isOwnPath.test(prefix + "/"))) {
             throw new IllegalArgumentException("the path prefix '" + given + "' is not a plain path, or begins like one"
                     + " of the server's own; give one such as /revtree");
         }
@@ -46,10 +52,6 @@ final class PathPrefix extends Handler.Wrapper {
         String prefix = given.startsWith("/") ? given : "/" + given;
         prefix = prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix;
         return prefix.length() <= CHARS_MAX && PLAIN.matcher(prefix).matches() ? prefix : null;
-    }
-
-    private static boolean isOwn(String prefix) {
-        return !prefix.isEmpty() && HttpApi.isOwnPath(prefix + "/");
     }
 
     /** Returns the prefix under which the client of a request reaches the server; empty for none. */
@@ -67,7 +69,7 @@ final class PathPrefix extends Handler.Wrapper {
         request.setAttribute(ATTRIBUTE, prefix);
         HttpURI uri = request.getHttpURI();
         String path = String.valueOf(uri.getPath());
-        if (isOwn(prefix) || !isAt(path, prefix)) {
+        if (isOwnPath.test(prefix + "/") || !isAt(path, prefix)) {
             return super.handle(request, response, callback);
         }
         if (path.equals(prefix)) { // the page's relative URLs need the slash

@@ -234,7 +234,7 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalStateException("client certificates need TLS; call tls first");
             }
             tls = new PortTls(tls.certificate(), tls.key(), authorities);
-            logins.add(new CertificateLogin(file));
+            logins.add(new CertificateLogin(file, file::named));
             return this;
         }
 
@@ -256,7 +256,7 @@ public final class RevtreeServer implements AutoCloseable {
          * @throws IllegalArgumentException if it is not a plain path, or begins like one of the server's own
          */
         public Builder pathPrefix(String prefix) {
-            pathPrefix = PathPrefix.check(prefix);
+            pathPrefix = PathPrefix.check(prefix, HttpApi::isOwnPath);
             return this;
         }
 
@@ -457,7 +457,7 @@ public final class RevtreeServer implements AutoCloseable {
             HttpApi api = new HttpApi(site, callers, limits, service::as, routes, login, readiness, responses);
             GrpcHandler grpc = new GrpcHandler(jetty, site, callers, limits, service::as, watches, readiness::isReady);
             Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
-            jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, protocols)));
+            jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols)));
             jetty.setErrorHandler(responses::sendError);
             try {
                 jetty.start();

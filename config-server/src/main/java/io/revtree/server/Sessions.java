@@ -80,7 +80,7 @@ public final class Sessions implements Login {
 
     @Override
     public @Nullable Caller caller(Request request) {
-        if (TokenFile.token(request) != null) {
+        if (Login.token(request) != null) {
             return null;
         }
         for (String cookie : SessionCookie.values(request)) {

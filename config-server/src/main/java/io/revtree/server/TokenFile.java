@@ -100,18 +100,8 @@ public final class TokenFile implements Login {
 
     @Override
     public @Nullable Caller caller(Request request) {
-        String token = token(request);
+        String token = Login.token(request);
         return token == null ? null : callers().get(hash(token));
-    }
-
-    /**
-     * Returns the token that a request has, which alone decides who sends it; null if it has none. Other schemes of
-     * {@code Authorization} are for a proxy.
-     */
-    static @Nullable String token(Request request) {
-        String given = request.getHeaders().get("Authorization");
-        String[] parts = given == null ? new String[] {""} : (given + " ").split(" ", 2);
-        return parts[0].equalsIgnoreCase("Bearer") ? parts[1].strip() : null;
     }
 
     /** Returns the caller of a name; null if there is no token for it. */
