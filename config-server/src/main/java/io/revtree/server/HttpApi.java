@@ -1,7 +1,23 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
+import io.revtree.server.http.Answer;
+import io.revtree.server.http.BodyCosts;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpFault;
+import io.revtree.server.http.HttpResponses;
+import io.revtree.server.http.Reply;
+import io.revtree.server.http.Route;
+import io.revtree.server.http.SiteGuard;
+import io.revtree.server.login.Caller;
+import io.revtree.server.login.Logins;
+import io.revtree.server.page.PageResource;
+import io.revtree.server.resource.LoginResource;
+import io.revtree.server.resource.Routes;
+import io.revtree.server.resource.StoreResource;
 import io.revtree.server.transport.Limits;
+import io.revtree.server.transport.MemoryBudget;
+import io.revtree.server.transport.PathPrefix;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.ReplyRoom;
 import io.revtree.service.TreeService;

@@ -2,6 +2,7 @@ package io.revtree.server;
 
 import io.revtree.server.grpc.GrpcHandler;
 import io.revtree.server.grpc.GrpcOutcome;
+import io.revtree.server.login.Logins;
 import java.util.function.UnaryOperator;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;

@@ -1,6 +1,10 @@
 package io.revtree.server;
 
 import io.revtree.FaultKind;
+import io.revtree.server.http.HttpFault;
+import io.revtree.server.login.Caller;
+import io.revtree.server.login.Login;
+import io.revtree.server.login.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;

@@ -7,6 +7,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Note;
 import io.revtree.examples.access.Port;
+import io.revtree.server.http.Reply;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

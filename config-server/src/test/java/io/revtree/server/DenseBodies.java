@@ -14,6 +14,7 @@ import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Flow;
 import io.revtree.examples.access.Note;
 import io.revtree.examples.access.Port;
+import io.revtree.server.http.Reply;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.Condition;
 import io.revtree.v1.TreeProtos.Edit;

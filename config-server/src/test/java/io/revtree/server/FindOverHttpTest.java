@@ -3,6 +3,7 @@ package io.revtree.server;
 import static io.revtree.server.ServedNetwork.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.server.http.Reply;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

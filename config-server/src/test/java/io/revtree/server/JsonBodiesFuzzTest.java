@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.revtree.Commit;
+import io.revtree.server.http.Reply;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Port;
 import io.revtree.examples.access.XgsSettings;
+import io.revtree.server.http.Reply;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.function.Supplier;

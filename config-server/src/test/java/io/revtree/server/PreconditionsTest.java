@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Commit;
 import io.revtree.examples.access.Device;
+import io.revtree.server.http.Reply;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.MergeRequest;
 import java.net.http.HttpResponse;

@@ -8,6 +8,8 @@ import com.google.protobuf.DynamicMessage;
 import io.revtree.Schema;
 import io.revtree.server.DenseBodies.Shape;
 import io.revtree.server.grpc.MessageCost;
+import io.revtree.server.http.JsonCost;
+import io.revtree.server.transport.SchemaTypes;
 import io.revtree.store.KvStore;
 import io.revtree.v1.TreeProtos;
 import java.io.ByteArrayOutputStream;

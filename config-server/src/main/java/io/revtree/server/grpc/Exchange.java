@@ -2,11 +2,12 @@ package io.revtree.server.grpc;
 
 import io.grpc.Context;
 import io.grpc.Status;
-import io.revtree.server.Caller;
-import io.revtree.server.MemoryBudget;
-import io.revtree.server.RequestLimit;
+import io.revtree.server.login.Caller;
+import io.revtree.server.message.Fields;
 import io.revtree.server.transport.Limits;
+import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.ReplyRoom;
+import io.revtree.server.transport.RequestLimit;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import java.util.Objects;

@@ -11,6 +11,7 @@ import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
+import io.revtree.server.message.TreeMessages;
 import io.revtree.server.transport.Refusal;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.RequestException;

@@ -1,15 +1,15 @@
 package io.revtree.server.grpc;
 
 import io.grpc.ServerServiceDefinition;
-import io.revtree.server.BodyLimit;
-import io.revtree.server.Caller;
-import io.revtree.server.Logins;
-import io.revtree.server.MemoryBudget;
-import io.revtree.server.RequestBody;
-import io.revtree.server.RequestLimit;
 import io.revtree.server.Role;
-import io.revtree.server.SiteGuard;
+import io.revtree.server.http.SiteGuard;
+import io.revtree.server.login.Caller;
+import io.revtree.server.login.Logins;
+import io.revtree.server.transport.BodyLimit;
 import io.revtree.server.transport.Limits;
+import io.revtree.server.transport.MemoryBudget;
+import io.revtree.server.transport.RequestBody;
+import io.revtree.server.transport.RequestLimit;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.TreeService;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.revtree.server.grpc;
 
-import static io.revtree.server.grpc.Fields.optional;
-import static io.revtree.server.grpc.Fields.required;
+import static io.revtree.server.message.Fields.optional;
+import static io.revtree.server.message.Fields.required;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
@@ -10,6 +10,8 @@ import io.revtree.ConfigPath;
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
 import io.revtree.TransactionId;
+import io.revtree.server.message.Fields;
+import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Page;
 import io.revtree.service.Place;

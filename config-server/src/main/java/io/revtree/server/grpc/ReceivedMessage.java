@@ -1,7 +1,7 @@
 package io.revtree.server.grpc;
 
-import io.revtree.server.BodyLimit;
-import io.revtree.server.MemoryBudget;
+import io.revtree.server.transport.BodyLimit;
+import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import java.io.ByteArrayInputStream;

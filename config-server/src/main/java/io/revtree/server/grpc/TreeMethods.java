@@ -12,6 +12,7 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.revtree.server.Role;
+import io.revtree.server.message.Fields;
 import io.revtree.server.transport.ReplyRoom;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefKind;

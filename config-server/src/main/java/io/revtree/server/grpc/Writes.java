@@ -1,7 +1,7 @@
 package io.revtree.server.grpc;
 
-import static io.revtree.server.grpc.Fields.optional;
-import static io.revtree.server.grpc.Fields.required;
+import static io.revtree.server.message.Fields.optional;
+import static io.revtree.server.message.Fields.required;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -10,6 +10,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.ChangeId;
+import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
@@ -123,7 +124,7 @@ final class Writes {
             List<Condition> conditions = request.getRequireList().stream()
                     .map(condition -> Condition.Tagged.of(condition.getPath(), condition.getEtag()))
                     .toList();
-            return new Write.Edits(edits, conditions, Fields.optional(request.getBase()));
+            return new Write.Edits(edits, conditions, optional(request.getBase()));
         }
 
         private Edit edit(TreeProtos.Edit edit, String name) {

@@ -1,7 +1,5 @@
 package io.revtree.server.http;
 
-import io.revtree.server.Call;
-import io.revtree.server.HttpFault;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.RefCondition;

@@ -9,8 +9,6 @@ import io.revtree.RuleViolationException;
 import io.revtree.ShiftedElementException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
-import io.revtree.server.HttpFault;
-import io.revtree.server.Reply;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.json.FaultReason;
 import io.revtree.service.json.TreeJson;

@@ -1,10 +1,10 @@
 package io.revtree.server.resource;
 
 import io.revtree.json.JsonPart;
-import io.revtree.server.Call;
-import io.revtree.server.JsonBody;
-import io.revtree.server.Reply;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Preconditions;
+import io.revtree.server.http.Reply;
 import io.revtree.service.request.Write;
 import java.util.Map;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.revtree.server.resource;
 import com.google.protobuf.Message;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonPart;
-import io.revtree.server.HttpFault;
+import io.revtree.server.http.HttpFault;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;

@@ -1,8 +1,8 @@
 package io.revtree.server.resource;
 
-import io.revtree.server.Call;
-import io.revtree.server.Reply;
-import io.revtree.server.Sessions;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.Reply;
+import io.revtree.server.login.Sessions;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -2,10 +2,10 @@ package io.revtree.server.resource;
 
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
-import io.revtree.server.Call;
-import io.revtree.server.HttpFault;
-import io.revtree.server.Parameters;
-import io.revtree.server.Reply;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpFault;
+import io.revtree.server.http.Parameters;
+import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.server.http.ValueForm;
 import io.revtree.service.Page;

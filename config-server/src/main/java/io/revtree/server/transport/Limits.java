@@ -1,9 +1,5 @@
 package io.revtree.server.transport;
 
-import io.revtree.server.BodyLimit;
-import io.revtree.server.MemoryBudget;
-import io.revtree.server.RequestLimit;
-import io.revtree.server.UnreadBody;
 import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;

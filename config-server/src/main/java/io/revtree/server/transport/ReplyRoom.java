@@ -1,6 +1,5 @@
 package io.revtree.server.transport;
 
-import io.revtree.server.MemoryBudget;
 import io.revtree.server.transport.Refusal.Reason;
 import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.server.Request;

@@ -2,7 +2,7 @@ package io.revtree.server.watch;
 
 import io.revtree.CommitId;
 import io.revtree.Registration;
-import io.revtree.server.Caller;
+import io.revtree.server.login.Caller;
 import io.revtree.service.Feed;
 import io.revtree.service.WatchEvent;
 import java.util.ArrayDeque;

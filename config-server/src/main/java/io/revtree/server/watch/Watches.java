@@ -1,7 +1,7 @@
 package io.revtree.server.watch;
 
 import io.revtree.CommitId;
-import io.revtree.server.Caller;
+import io.revtree.server.login.Caller;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.Feed;

@@ -1,0 +1,46 @@
+package io.revtree.server.login;
+
+import io.revtree.server.Role;
+import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.Refusal.Reason;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Sender of a request.
+ *
+ * @param name the author of the commits that the caller makes
+ * @param role what the caller may do
+ * @param byCookie whether a cookie proves this, which browsers also send with requests of other pages
+ * @param login returns whether the login that proves this still holds
+ */
+public record Caller(String name, Role role, boolean byCookie, BooleanSupplier login) {
+
+    /** Creates a caller whose login ends with the server. */
+    public Caller(String name, Role role, boolean byCookie) {
+        this(name, role, byCookie, () -> true);
+    }
+
+    /**
+     * Refuses a caller with a lesser role.
+     *
+     * @throws Refusal if the caller's role does not include the one given
+     */
+    public void require(Role needed) {
+        if (!role.includes(needed)) {
+            throw new Refusal(
+                    Reason.FORBIDDEN,
+                    name + " has the role " + role.name().toLowerCase(Locale.ROOT) + ", and this needs "
+                            + needed.name().toLowerCase(Locale.ROOT) + "; use a token with that role");
+        }
+    }
+
+    /** Returns whether the caller may still do what the role allows. The token may have been removed since the login. */
+    public boolean isLoggedIn() {
+        try {
+            return login.getAsBoolean();
+        } catch (RuntimeException e) {
+            return false; // a file of tokens that cannot be read lets nobody in
+        }
+    }
+}

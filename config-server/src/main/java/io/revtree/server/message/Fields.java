@@ -1,0 +1,56 @@
+package io.revtree.server.message;
+
+import com.google.protobuf.Message;
+import io.revtree.service.request.RequestException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Readers of the fields of requests, in which an empty text and a zero mean unset. */
+public final class Fields {
+
+    private static final int ITEMS = 100;
+    private static final int ITEMS_MAX = 1_000;
+
+    private Fields() {}
+
+    public static @Nullable String optional(String value) {
+        return value.isEmpty() ? null : value;
+    }
+
+    public static String required(String name, String value) {
+        if (value.isEmpty()) {
+            throw RequestException.malformed("the field " + name + " is missing");
+        }
+        return value;
+    }
+
+    public static int depth(int depth) {
+        if (depth < -1) {
+            throw RequestException.malformed("the field depth is a number of levels, or -1 for all, not " + depth);
+        }
+        return depth;
+    }
+
+    /** Returns how many items a page has. */
+    public static int limit(int limit) {
+        if (limit < 0 || limit > ITEMS_MAX) {
+            throw RequestException.malformed("the field limit is 1 to " + ITEMS_MAX + ", not " + limit);
+        }
+        return limit == 0 ? ITEMS : limit;
+    }
+
+    /** Refuses the fields of a newer client, as HTTP refuses unknown parameters: one of them may be a condition. */
+    public static void refuseUnknown(Message request) {
+        Set<Integer> unknown = request.getUnknownFields().asMap().keySet();
+        if (!unknown.isEmpty()) {
+            throw RequestException.malformed(request.getDescriptorForType().getFullName() + " has no field "
+                    + unknown.iterator().next() + " in this server; leave it unset, or upgrade the server");
+        }
+        for (Object value : request.getAllFields().values()) {
+            if (value instanceof List<?> items) {
+                items.stream().filter(Message.class::isInstance).forEach(item -> refuseUnknown((Message) item));
+            }
+        }
+    }
+}

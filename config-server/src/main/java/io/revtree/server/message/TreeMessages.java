@@ -1,0 +1,134 @@
+package io.revtree.server.message;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.ConfigChange;
+import io.revtree.Conflict;
+import io.revtree.DeletedBranch;
+import io.revtree.Violation;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
+import io.revtree.service.WatchEvent;
+import io.revtree.v1.TreeProtos;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Translation of the answers of the service into the messages of {@code revtree/v1/tree.proto}. */
+public final class TreeMessages {
+
+    private TreeMessages() {}
+
+    public static TreeProtos.CommitInfo commit(Commit commit) {
+        return TreeProtos.CommitInfo.newBuilder()
+                .setId(commit.id().toString())
+                .addAllParents(commit.parents().stream().map(CommitId::toString).toList())
+                .setAuthor(commit.author())
+                .setMessage(commit.message())
+                .setTime(time(commit.time()))
+                .setSequence(commit.sequence())
+                .build();
+    }
+
+    private static Timestamp time(Instant time) {
+        return Timestamp.newBuilder()
+                .setSeconds(time.getEpochSecond())
+                .setNanos(time.getNano())
+                .build();
+    }
+
+    public static TreeProtos.Ref ref(String name, Commit commit) {
+        return TreeProtos.Ref.newBuilder()
+                .setName(name)
+                .setCommit(commit(commit))
+                .build();
+    }
+
+    public static TreeProtos.Ref ref(DeletedBranch branch) {
+        return ref(branch.name(), branch.commit()).toBuilder()
+                .setKeptUntil(time(branch.until()))
+                .build();
+    }
+
+    public static TreeProtos.CommitResult.Builder result(@Nullable Commit commit, FirstChanges changes) {
+        TreeProtos.CommitResult.Builder result = TreeProtos.CommitResult.newBuilder();
+        if (commit != null) {
+            result.setCommit(commit(commit));
+        }
+        return result.addAllChanges(changes(changes)).setChangeCount(changes.count());
+    }
+
+    public static TreeProtos.CommitResult result(Outcome outcome) {
+        TreeProtos.CommitResult.Builder result = result(outcome.commit(), outcome.changes())
+                .setOutcome(outcome.kind().name())
+                .setChangeId(Objects.toString(outcome.changeId(), ""))
+                .setViolationCount(outcome.violationCount());
+        outcome.conflicts().forEach(conflict -> result.addConflicts(conflict(conflict)));
+        outcome.violations().forEach(violation -> result.addViolations(violation(violation)));
+        Commit undone = outcome.undone();
+        return (undone == null ? result : result.setUndone(commit(undone))).build();
+    }
+
+    public static TreeProtos.WatchEvent event(WatchEvent event) {
+        String position = event.commit().id().toString();
+        TreeProtos.WatchEvent.Builder message =
+                TreeProtos.WatchEvent.newBuilder().setPosition(position);
+        if (!(event instanceof WatchEvent.Changed changed)) {
+            return message.setState(commit(event.commit())).build();
+        }
+        FirstChanges changes = FirstChanges.of(changed.changes(), FirstChanges.STANDARD_MAX);
+        Commit from = changed.skippedFrom();
+        if (from == null) {
+            return message.setCommit(result(changed.commit(), changes)).build();
+        }
+        return message.setSkipped(TreeProtos.Skipped.newBuilder()
+                        .setFrom(from.id().toString())
+                        .setTo(position)
+                        .addAllChanges(changes(changes))
+                        .setChangeCount(changes.count()))
+                .build();
+    }
+
+    public static TreeProtos.Violation violation(Violation violation) {
+        return TreeProtos.Violation.newBuilder()
+                .setPath(violation.path())
+                .setField(violation.field())
+                .setRule(violation.rule())
+                .setMessage(violation.message())
+                .build();
+    }
+
+    private static List<TreeProtos.Change> changes(FirstChanges changes) {
+        return changes.shown().stream().map(TreeMessages::change).toList();
+    }
+
+    public static TreeProtos.Change change(ConfigChange change) {
+        TreeProtos.Change.Builder built = TreeProtos.Change.newBuilder()
+                .setPath(change.path())
+                .setKind(change.kind().name())
+                .addAllFields(change.changedFieldPaths());
+        set(change.before(), built::setBefore);
+        set(change.after(), built::setAfter);
+        return built.build();
+    }
+
+    public static TreeProtos.Conflict conflict(Conflict conflict) {
+        TreeProtos.Conflict.Builder built =
+                TreeProtos.Conflict.newBuilder().setPath(conflict.path()).setField(conflict.field());
+        set(conflict.base(), built::setBase);
+        set(conflict.ours(), built::setOurs);
+        set(conflict.theirs(), built::setTheirs);
+        return built.build();
+    }
+
+    private static void set(@Nullable Message value, Consumer<Any> field) {
+        if (value != null) {
+            field.accept(Any.pack(value));
+        }
+    }
+}

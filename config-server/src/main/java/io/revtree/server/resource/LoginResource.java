@@ -1,0 +1,74 @@
+package io.revtree.server.resource;
+
+import io.revtree.FaultKind;
+import io.revtree.server.http.Answer;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpFault;
+import io.revtree.server.http.Parameters;
+import io.revtree.server.http.Reply;
+import io.revtree.server.login.Caller;
+import io.revtree.server.login.SessionCookie;
+import io.revtree.server.login.Sessions;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+
+/**
+ * Logins of browsers, which get a cookie: for the code in the URL that the command line prints, or for a token that the
+ * user enters. Tokens never stand in URLs.
+ */
+public final class LoginResource {
+
+    public static final String CODE_PATH = "/login";
+
+    private final Sessions sessions;
+
+    public LoginResource(Sessions sessions) {
+        this.sessions = sessions;
+    }
+
+    /** Takes the code in a URL, and sends the browser to the page: by a relative URL, since a proxy may add a prefix. */
+    public Reply redeem(Request request, Response response) {
+        Parameters parameters = Parameters.parse(request.getHttpURI().getQuery());
+        Caller caller = sessions.redeem(parameters.required("code"));
+        if (caller == null) {
+            String accepted = request.getHeaders().get("Accept");
+            if (accepted != null && accepted.contains("text/html")) {
+                return Reply.empty(303).with("Location", "./?used"); // a person, who may be logged in already
+            }
+            throw new HttpFault(
+                    401,
+                    FaultKind.REFUSED,
+                    "this link has been used; start revtree serve again for a new one, or log in with a token");
+        }
+        begin(caller, request, response);
+        return Reply.empty(303).with("Location", "./");
+    }
+
+    /** Begins a session for a caller who sent a token. */
+    Answer.Direct begin(Call call) {
+        call.parameters().refuseOthers();
+        return (response, callback) -> {
+            if (!Sessions.isInSession(call.request())) { // a session begins no further one, which would depend on it
+                begin(call.caller(), call.request(), response);
+            }
+            response.setStatus(204);
+            callback.succeeded();
+        };
+    }
+
+    /** Ends the session of a browser. */
+    Answer.Direct end(Call call) {
+        call.parameters().refuseOthers();
+        return (response, callback) -> {
+            sessions.end(call.request());
+            SessionCookie.remove(call.request(), response);
+            response.setStatus(204);
+            callback.succeeded();
+        };
+    }
+
+    private void begin(Caller caller, Request request, Response response) {
+        sessions.end(request);
+        SessionCookie.set(sessions.begin(caller), request, response);
+    }
+}

@@ -1,0 +1,113 @@
+package io.revtree.server.resource;
+
+import static io.revtree.server.Role.ADMIN;
+import static io.revtree.server.Role.READ;
+import static io.revtree.server.Role.WRITE;
+
+import io.revtree.FaultKind;
+import io.revtree.server.http.HttpFault;
+import io.revtree.server.http.Route;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of all routes that need a login. A new route is a line here, a method of a resource, and an operation in
+ * {@code openapi.json}. The answers 403, 404 and 405 follow from the table. Thread-safe.
+ */
+public final class Routes {
+
+    /** The name of all paths that lead nowhere. */
+    public static final String OTHER = "other";
+
+    public static final String METRICS = "/metrics";
+
+    /** Paths that are answered before a login. */
+    public static final List<String> OPEN = List.of("/livez", "/readyz", LoginResource.CODE_PATH);
+
+    private final List<Route> all;
+
+    /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
+    public Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable Supplier<String> metrics) {
+        all = new ArrayList<>(List.of(
+                new Route("GET", "/v1/tree/*", READ, TreeResource::get),
+                new Route("PUT", "/v1/tree/*", WRITE, TreeResource::put),
+                new Route("PATCH", "/v1/tree/*", WRITE, TreeResource::patch),
+                new Route("POST", "/v1/tree/*", WRITE, TreeResource::add),
+                new Route("DELETE", "/v1/tree/*", WRITE, TreeResource::remove),
+                new Route("GET", "/v1/state", READ, StateResource::state),
+                new Route("GET", "/v1/exists", READ, StateResource::exists),
+                new Route("GET", "/v1/keys", READ, StateResource::keys),
+                new Route("GET", "/v1/find", READ, StateResource::find),
+                new Route("GET", "/v1/schema", READ, SchemaResource::reply),
+                new Route("GET", "/v1/log", READ, HistoryResource::log),
+                new Route("GET", "/v1/diff", READ, HistoryResource::diff),
+                new Route("GET", "/v1/blame", READ, HistoryResource::blame),
+                new Route("GET", "/v1/commits/*", READ, HistoryResource::commit),
+                new Route("GET", "/v1/transactions/*", READ, HistoryResource::transaction),
+                new Route("POST", "/v1/commits", WRITE, CommitsResource::commit),
+                new Route("POST", "/v1/merge", WRITE, CommitsResource::merge),
+                new Route("POST", "/v1/revert", WRITE, CommitsResource::revert),
+                new Route("POST", "/v1/cherry-pick", WRITE, CommitsResource::cherryPick),
+                new Route("POST", "/v1/restore", WRITE, CommitsResource::restore),
+                new Route("POST", "/v1/undo", WRITE, CommitsResource::undo),
+                new Route("GET", "/v1/tags/*", READ, RefsResource.TAGS::get),
+                new Route("PUT", "/v1/tags/*", WRITE, RefsResource.TAGS::set),
+                new Route("DELETE", "/v1/tags/*", WRITE, RefsResource.TAGS::delete),
+                new Route("GET", "/v1/branches/*", READ, RefsResource.BRANCHES::get),
+                new Route("PUT", "/v1/branches/*", WRITE, RefsResource.BRANCHES::set),
+                new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
+                new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
+                new Route("GET", "/v1/watch", READ, watches::watch),
+                new Route("GET", "/v1/caller", READ, ServerResource::caller),
+                new Route("POST", "/v1/login", READ, login::begin),
+                new Route("DELETE", "/v1/login", READ, login::end),
+                new Route("GET", "/v1/openapi.json", READ, ServerResource::description),
+                new Route("POST", "/v1/store/*", ADMIN, store::operate)));
+        if (metrics != null) {
+            all.add(new Route("GET", METRICS, READ, call -> ServerResource.metrics(call, metrics)));
+        }
+    }
+
+    /**
+     * Returns the route of a request.
+     *
+     * @throws HttpFault if there is none for the path, or none with the method
+     */
+    public Route find(String method, String path) {
+        List<Route> exact = those(route -> route.path().equals(path));
+        List<Route> ofPath = exact.isEmpty() ? those(route -> route.covers(path)) : exact;
+        if (ofPath.isEmpty()) {
+            throw new HttpFault(404, FaultKind.NOT_FOUND, "there is nothing at " + path + "; see docs/server.md");
+        }
+        String wanted = method.equals("HEAD") ? "GET" : method;
+        return ofPath.stream()
+                .filter(route -> route.method().equals(wanted))
+                .findFirst()
+                .orElseThrow(() -> HttpFault.notAllowed(
+                        method, ofPath.stream().map(Route::method).collect(Collectors.joining(", "))));
+    }
+
+    /** Returns the name of a path in metrics: the widest route that has it, or {@link #OTHER}. */
+    public String of(String path) {
+        List<Route> wide = those(route -> route.covers(path));
+        if (!wide.isEmpty()) {
+            return wide.get(0).path();
+        }
+        return OPEN.contains(path)
+                        || all.stream().anyMatch(route -> route.path().equals(path))
+                ? path
+                : OTHER;
+    }
+
+    public List<Route> all() {
+        return all;
+    }
+
+    private List<Route> those(Predicate<Route> test) {
+        return all.stream().filter(test).toList();
+    }
+}

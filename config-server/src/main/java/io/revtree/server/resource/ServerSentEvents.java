@@ -1,0 +1,58 @@
+package io.revtree.server.resource;
+
+import com.google.gson.stream.JsonWriter;
+import io.revtree.CommitId;
+import io.revtree.server.http.ValueForm;
+import io.revtree.server.watch.EventFormat;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.TreeService;
+import io.revtree.service.WatchEvent;
+import io.revtree.service.json.TreeJson;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Events as browsers read them: a name, the commit as the id, and JSON. Watches with equal formats share their bytes.
+ *
+ * @param tree has the schemas of the nodes
+ * @param form the form of the nodes
+ * @param changesMax the number of changes that an event shows
+ */
+record ServerSentEvents(TreeService tree, ValueForm form, int changesMax) implements EventFormat {
+
+    @Override
+    public byte[] position(CommitId commit) {
+        return ("id: " + commit + "\n\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public byte[] event(WatchEvent event) {
+        StringWriter data = new StringWriter();
+        TreeJson json = form.json(tree);
+        String name;
+        try (JsonWriter out = new JsonWriter(data)) {
+            if (!(event instanceof WatchEvent.Changed changed)) {
+                name = "state";
+                TreeJson.commit(out, event.commit());
+            } else if (changed.skippedFrom() == null) {
+                name = "commit";
+                json.commit(out, changed.commit(), FirstChanges.of(changed.changes(), changesMax));
+            } else {
+                name = "skipped";
+                out.beginObject();
+                out.name("from").value(changed.skippedFrom().id().toString());
+                out.name("to").value(changed.commit().id().toString());
+                TreeJson.commit(out.name("from_commit"), changed.skippedFrom());
+                TreeJson.commit(out.name("to_commit"), changed.commit());
+                json.changes(out, FirstChanges.of(changed.changes(), changesMax));
+                out.endObject();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // a StringWriter does not throw
+        }
+        return ("event: " + name + "\nid: " + event.commit().id() + "\ndata: " + data + "\n\n")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+}

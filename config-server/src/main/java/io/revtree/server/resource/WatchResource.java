@@ -1,0 +1,86 @@
+package io.revtree.server.resource;
+
+import com.google.gson.JsonPrimitive;
+import io.revtree.server.http.Answer;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.ValueForm;
+import io.revtree.server.transport.SlicedWrite;
+import io.revtree.server.watch.EventSink;
+import io.revtree.server.watch.Watches;
+import io.revtree.service.TreeService;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** Watches as server-sent events: {@code GET /v1/watch?pattern=&from=&branch=}. Thread-safe. */
+public final class WatchResource {
+
+    private final TreeService tree;
+    private final Watches watches;
+
+    /** @param tree the service of no single caller, so that the watches of all can share their events */
+    public WatchResource(TreeService tree, Watches watches) {
+        this.tree = tree;
+        this.watches = watches;
+    }
+
+    /** Starts a stream of events. The response stays open when this returns. */
+    Answer.Direct watch(Call call) {
+        return (response, callback) -> open(call, response, callback);
+    }
+
+    private void open(Call call, Response response, Callback callback) {
+        ServerSentEvents format = new ServerSentEvents(
+                tree, ValueForm.of(call.request()), call.parameters().changesMax());
+        String pattern = call.parameters().required("pattern");
+        String branch = call.parameters().text("branch");
+        String from = call.parameters().text("from");
+        call.parameters().refuseOthers();
+        String resumed = call.header("Last-Event-ID");
+        Watches.Accepted watch =
+                watches.accept(call.tree(), branch, pattern, resumed == null || resumed.isEmpty() ? from : resumed);
+        response.setStatus(200);
+        response.getHeaders().put("Content-Type", "text/event-stream");
+        response.getHeaders().put("Cache-Control", "no-store");
+        response.getHeaders().put("X-Accel-Buffering", "no"); // or nginx keeps events back
+        if (call.method().equals("HEAD")) {
+            callback.succeeded();
+        } else {
+            watches.open(watch, call.caller(), format, new Body(call.request(), response, callback));
+        }
+    }
+
+    /** The body of the response. */
+    private record Body(Request request, Response response, Callback callback) implements EventSink {
+
+        @Override
+        public void send(List<byte[]> events, Callback sent) {
+            SlicedWrite.start(response, events.size() == 1 ? events.get(0) : joined(events), sent);
+        }
+
+        private static byte[] joined(List<byte[]> events) {
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            events.forEach(all::writeBytes);
+            return all.toByteArray();
+        }
+
+        @Override
+        public void end() {
+            callback.succeeded();
+        }
+
+        @Override
+        public void endDeleted(String branch) {
+            String event = "event: deleted\ndata: {\"branch\":" + new JsonPrimitive(branch) + "}\n\n";
+            response.write(true, StandardCharsets.UTF_8.encode(event), callback);
+        }
+
+        @Override
+        public void abort(Throwable cause) {
+            callback.failed(cause);
+        }
+    }
+}
