@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Programs of this machine, which run in a folder. A test that asks for a missing one is skipped.
+ * Programs of this machine, which run in a folder. A test that asks for a missing one is skipped, or fails
+ * where all are required.
  *
  * @param folder the working directory, and the place of generated Python modules
  */
@@ -34,7 +36,14 @@ record Programs(Path folder) {
                 .filter(Files::isExecutable)
                 .map(Path::toString)
                 .findFirst()
-                .orElseGet(() -> Assumptions.abort(name + " is not installed"));
+                .orElseGet(() -> name.equals("grpcurl") // Debian has no package of it
+                        ? Assumptions.abort("grpcurl is not installed")
+                        : missing(name + " is not installed"));
+    }
+
+    private static String missing(String reason) {
+        assertThat(System.getProperty("revtree.it.require", "")).as(reason).isNotEqualTo("all");
+        return Assumptions.abort(reason);
     }
 
     /** Returns the file of a program in {@code src/test/python}. */
@@ -77,7 +86,7 @@ record Programs(Path folder) {
             }
             faults.add(fault);
         }
-        return Assumptions.abort("no Python has the modules " + modules + ": " + faults);
+        return missing("no Python has the modules " + modules + ": " + faults);
     }
 
     /** Returns a Python that has gRPC, and generates the modules of the service with it. */
