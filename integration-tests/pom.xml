@@ -273,6 +273,7 @@
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>cassandra</revtree.it.topology>
+                <revtree.prune.rounds>5</revtree.prune.rounds>
               </systemPropertyVariables>
             </configuration>
           </execution>

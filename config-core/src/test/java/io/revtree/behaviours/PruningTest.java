@@ -45,6 +45,9 @@ class PruningTest extends TreeTestBase {
     /** Engines with clocks delete only objects that are older than the largest difference between their clocks. */
     private static final long PATIENCE_SECONDS = 60;
 
+    /** On such an engine, each round waits for that difference. */
+    private static final int ROUNDS = Integer.getInteger("revtree.prune.rounds", 20);
+
     /** Large enough to be an object of its own. */
     private static Adapter large(String id, String version) {
         return adapter(id, version).toBuilder().setVendor("v".repeat(300)).build();
@@ -555,7 +558,7 @@ class PruningTest extends TreeTestBase {
     void roundsOfChangePruneAndCollectKeepTheSizeConstant() {
         ConfigRoot root = create(base());
         List<Integer> sizes = new ArrayList<>();
-        for (int round = 0; round < 20; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             for (int i = 0; i < 5; i++) {
                 root.update("/adapters/" + i, large(String.valueOf(i), "round " + round));
             }
@@ -563,7 +566,7 @@ class PruningTest extends TreeTestBase {
             collectsAllBut(root, List.of(root.head().commit()));
             sizes.add(blobs().size());
         }
-        assertThat(sizes.subList(1, 20)).containsOnly(sizes.get(1));
-        assertThat(sequences(root)).containsExactly(100L);
+        assertThat(sizes.subList(1, ROUNDS)).containsOnly(sizes.get(1));
+        assertThat(sequences(root)).containsExactly(5L * ROUNDS);
     }
 }

@@ -197,7 +197,7 @@ class CassandraDatacentresIT {
         }
         String keyspace = Urls.keyspace(url);
         String tree = url.replaceFirst(".*[?&]tree=([^&]*).*", "$1");
-        try (CqlSession session = Urls.plainSession(in(SECOND, url))) {
+        try (CqlSession session = PlainSession.open(in(SECOND, url))) {
             Eventually.holds("the other datacentre has copies", LONG, () -> {
                 Row ref = session.execute(SimpleStatement.newInstance(
                                 "SELECT value FROM " + keyspace + ".revtree_refs WHERE tree = ? AND name = ?",
@@ -265,7 +265,7 @@ class CassandraDatacentresIT {
     }
 
     private Map<String, String> replication(String url) {
-        try (CqlSession session = Urls.plainSession(in(FIRST, url))) {
+        try (CqlSession session = PlainSession.open(in(FIRST, url))) {
             Row row = session.execute(
                             "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = ?",
                             Urls.keyspace(url))
@@ -302,7 +302,7 @@ class CassandraDatacentresIT {
 
     /** Returns the ids of the tables on each node. */
     private static Map<String, UUID> ids(String url) {
-        try (CqlSession session = Urls.plainSession(url)) {
+        try (CqlSession session = PlainSession.open(url)) {
             Map<String, UUID> ids = new TreeMap<>();
             session.execute(
                             "SELECT table_name, id FROM system_schema.tables WHERE keyspace_name = ?",

@@ -97,7 +97,7 @@ class CassandraIT {
         assertThat(store.publish(Map.of(A, bytes("content"), B, new byte[0]), "heads/main", null, bytes("at A")))
                 .isTrue();
         String keyspace = Urls.keyspace(url);
-        try (CqlSession plain = Urls.plainSession(url)) {
+        try (CqlSession plain = PlainSession.open(url)) {
             Row blob = row(
                     plain,
                     "SELECT value, writetime(value), ttl(value) FROM " + keyspace
@@ -144,7 +144,7 @@ class CassandraIT {
         StoreMoment moment = store.moment();
         String insert = "INSERT INTO " + Urls.keyspace(url)
                 + ".revtree_blobs (tree, id, value) VALUES (?, ?, ?) USING TIMESTAMP ?";
-        try (CqlSession plain = Urls.plainSession(url)) {
+        try (CqlSession plain = PlainSession.open(url)) {
             plain.execute(insert, tree, ByteBuffer.wrap(A.toBytes()), ByteBuffer.wrap(bytes("at")), moment.value());
             plain.execute(
                     insert, tree, ByteBuffer.wrap(B.toBytes()), ByteBuffer.wrap(bytes("before")), moment.value() - 1);
@@ -236,7 +236,7 @@ class CassandraIT {
         assertThatThrownBy(() -> open(UrlOptions.with(url, "serial=global")))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("serial=local&dc=");
-        try (CqlSession plain = Urls.plainSession(url)) {
+        try (CqlSession plain = PlainSession.open(url)) {
             plain.execute(
                     "UPDATE " + Urls.keyspace(url) + ".revtree_trees SET serial = 'local:elsewhere' WHERE tree = ?"
                             + " IF EXISTS",
@@ -251,7 +251,7 @@ class CassandraIT {
     @DisplayName("a tree of a newer format is refused")
     void aNewerFormatIsRefused() {
         open(url).close();
-        try (CqlSession plain = Urls.plainSession(url)) {
+        try (CqlSession plain = PlainSession.open(url)) {
             plain.execute(
                     "UPDATE " + Urls.keyspace(url) + ".revtree_trees SET format = 2 WHERE tree = ? IF EXISTS", tree);
         }
@@ -305,7 +305,7 @@ class CassandraIT {
                 "made_" + UUID.randomUUID().toString().replace("-", "").substring(0, 12);
         String plainUrl =
                 UrlOptions.without(UrlOptions.without(Urls.withKeyspace(url, keyspace), "create"), "replication");
-        try (CqlSession plain = Urls.plainSession(url)) {
+        try (CqlSession plain = PlainSession.open(url)) {
             assertThatThrownBy(() -> open(UrlOptions.with(plainUrl, "create=true")))
                     .hasMessageContaining("no keyspace")
                     .hasMessageContaining("replication=");
@@ -345,7 +345,7 @@ class CassandraIT {
     @DisplayName("an operator sees the name of the tree beside its connections")
     void connectionsHaveTheNameOfTheTree() {
         open(url);
-        try (CqlSession plain = Urls.plainSession(url)) {
+        try (CqlSession plain = PlainSession.open(url)) {
             assertThat(plain.execute("SELECT client_options FROM system_views.clients")
                             .all())
                     .anyMatch(client -> String.valueOf(client.getObject(0)).contains("revtree:" + tree));
@@ -408,7 +408,7 @@ class CassandraIT {
     void aStoreCanUseTheSessionOfTheApplication() {
         String options = "?tree=" + tree + "&create=true&pollInterval=20ms";
         StoreUrl hostless = StoreUrl.parse("cassandra:///" + Urls.keyspace(url) + options);
-        try (CqlSession session = Urls.plainSession(url)) {
+        try (CqlSession session = PlainSession.open(url)) {
             List<String> heard = new CopyOnWriteArrayList<>();
             try (KvStore store = CassandraStoreProvider.open(hostless, session)) {
                 store.watchRefs("", heard::add);

@@ -83,7 +83,7 @@ class CassandraRequestsIT {
             String reach, DefaultConsistencyLevel serial, DefaultConsistencyLevel quorum) {
         String keyspace = "requests_" + reach;
         StatementRecorder.STATEMENTS.clear();
-        try (CqlSession admin = Urls.plainSession(shared)) {
+        try (CqlSession admin = PlainSession.open(shared)) {
             try (KvStore store = KvStores.open(UrlOptions.with(Urls.withKeyspace(url, keyspace), "serial=" + reach))) {
                 doAll(store);
             }
@@ -176,7 +176,7 @@ class CassandraRequestsIT {
         int port = StoreUrl.parse(url).hosts(9042).get(0).port();
         try (TcpRecorder wire = new TcpRecorder(port);
                 KvStore store = KvStores.open(url.replace(":" + port, ":" + wire.port()));
-                CqlSession beside = Urls.plainSession(shared)) {
+                CqlSession beside = PlainSession.open(shared)) {
             assertThat(store.compareAndSetRef(REF, null, bytes("one"))).isTrue();
             wire.loseAnswersTo(next);
             CompletableFuture<Throwable> fault = CompletableFuture.supplyAsync(() -> catchThrowable(() -> {

@@ -39,7 +39,7 @@ class CassandraRestartIT {
             String url = servers.url("restart");
             KvStores.open(url).close();
             String own = Urls.withUser(url, "app:\\${file:" + password + "}");
-            try (CqlSession admin = Urls.plainSession(url)) {
+            try (CqlSession admin = PlainSession.open(url)) {
                 admin.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'the-first-one'");
                 admin.execute("GRANT SELECT ON KEYSPACE " + Urls.keyspace(url) + " TO app");
                 admin.execute("GRANT MODIFY ON KEYSPACE " + Urls.keyspace(url) + " TO app");

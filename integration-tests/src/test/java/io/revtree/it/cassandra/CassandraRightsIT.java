@@ -50,7 +50,7 @@ class CassandraRightsIT {
 
     @BeforeEach
     void makeRole() {
-        admin = Urls.plainSession(admins);
+        admin = PlainSession.open(admins);
         admin.execute("CREATE ROLE " + name + " WITH LOGIN = true AND PASSWORD = '" + PASSWORD + "'");
     }
 

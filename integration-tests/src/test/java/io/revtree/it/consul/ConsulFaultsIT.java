@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.revtree.it.Blobs;
+import io.revtree.it.Together;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Server;
@@ -174,13 +175,13 @@ class ConsulFaultsIT {
                     () -> store.listRefs(""),
                     () -> store.compareAndSetRef(HEAD, bytes("one"), bytes("two")),
                     () -> store.publish(Blobs.of(0, 3, 100), HEAD, bytes("one"), bytes("two")));
-            for (ThrowingCallable call : calls) {
-                assertThatThrownBy(call)
-                        .isInstanceOf(StoreUnavailableException.class)
-                        .hasMessageMatching("Consul at 127\\.0\\.0\\.1:[0-9]+ .*")
-                        .message()
-                        .containsAnyOf("(consul operator raft list-peers)", "; start it");
-            }
+            Together.forEach(
+                    calls,
+                    call -> assertThatThrownBy(call)
+                            .isInstanceOf(StoreUnavailableException.class)
+                            .hasMessageMatching("Consul at 127\\.0\\.0\\.1:[0-9]+ .*")
+                            .message()
+                            .containsAnyOf("(consul operator raft list-peers)", "; start it"));
             // Servers that wait for each other have to be started together.
             Thread other = new Thread(others.get(0)::start);
             other.start();

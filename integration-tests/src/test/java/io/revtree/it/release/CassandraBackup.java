@@ -1,15 +1,11 @@
 package io.revtree.it.release;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.CqlSessionBuilder;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
+import io.revtree.it.cassandra.PlainSession;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
-import io.revtree.store.HostPort;
-import io.revtree.store.StoreUrl;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,27 +25,10 @@ final class CassandraBackup implements TreeBackup {
         return Stand.shared(Topology.CASSANDRA).url(tree).replaceFirst("(//[^/]+/)[^/?]+", "$1" + tree);
     }
 
-    private CqlSession connect(String tree) {
-        StoreUrl url = StoreUrl.parse(url(tree));
-        CqlSessionBuilder builder = CqlSession.builder()
-                .withLocalDatacenter(url.option("dc", "datacenter1"))
-                .withConfigLoader(
-                        DriverConfigLoader.fromString("datastax-java-driver.basic.request.timeout = 30 seconds"));
-        for (HostPort host : url.hosts(9042)) {
-            builder.addContactPoint(new InetSocketAddress(host.host(), host.port()));
-        }
-        String user = url.user();
-        String password = url.password();
-        if (user != null && password != null) {
-            builder.withAuthCredentials(user, password);
-        }
-        return builder.build();
-    }
-
     @Override
     public byte[] save() {
         List<String> statements = new ArrayList<>();
-        try (CqlSession session = connect(SAVED)) {
+        try (CqlSession session = PlainSession.open(url(SAVED))) {
             for (TableMetadata table : session.getMetadata()
                     .getKeyspace(SAVED)
                     .orElseThrow()
@@ -70,7 +49,7 @@ final class CassandraBackup implements TreeBackup {
 
     @Override
     public void load(byte[] saved, String tree) {
-        try (CqlSession session = connect(tree)) {
+        try (CqlSession session = PlainSession.open(url(tree))) {
             session.execute("CREATE KEYSPACE " + tree
                     + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
             session.execute("USE " + tree);

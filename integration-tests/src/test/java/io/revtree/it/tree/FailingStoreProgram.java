@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.revtree.ConfigRoot;
 import io.revtree.Registration;
+import io.revtree.it.Together;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.TcpRecorder;
@@ -46,20 +47,22 @@ final class FailingStoreProgram {
             System.out.println(store + " " + root + " " + watch + " " + hints);
             wire.cut();
             Eventually.holds("the log mentions it", () -> Files.readString(log).contains("RefWatch"));
-            print("read", () -> store.readRef("heads/main"));
-            print("write", () -> store.publish(Map.of(ID, new byte[1]), "heads/x", null, new byte[1]));
-            print("delete", () -> store.deleteBlobs(List.of(ID), store.moment()));
-            print("commit", () -> root.remove("/adapters/1"));
-            print("open", () -> KvStores.open(wired));
+            Map<String, Runnable> calls = Map.of(
+                    "read", () -> store.readRef("heads/main"),
+                    "write", () -> store.publish(Map.of(ID, new byte[1]), "heads/x", null, new byte[1]),
+                    "delete", () -> store.deleteBlobs(List.of(ID), store.moment()),
+                    "commit", () -> root.remove("/adapters/1"),
+                    "open", () -> KvStores.open(wired));
+            Together.forEach(List.copyOf(calls.entrySet()), call -> print(call.getKey(), call.getValue()));
             wire.mend();
             Eventually.holds("the store continues", () -> store.readRef("heads/main") != null);
             root.close();
             store.close();
             print("closed", () -> store.readRef("heads/main"));
         }
-        for (String refused : List.of(arguments).subList(2, arguments.length)) {
-            print("refused", () -> KvStores.open(refused));
-        }
+        Together.forEach(
+                List.of(arguments).subList(2, arguments.length),
+                refused -> print("refused", () -> KvStores.open(refused)));
         print("nonsense", () -> KvStores.open(UrlOptions.with(url, "nonsense=1")));
     }
 

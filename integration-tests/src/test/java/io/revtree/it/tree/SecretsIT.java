@@ -3,8 +3,8 @@ package io.revtree.it.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import io.revtree.it.UrlOptions;
+import io.revtree.it.cassandra.PlainSession;
 import io.revtree.it.etcd.Gateway;
 import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
@@ -13,7 +13,6 @@ import io.revtree.store.HostPort;
 import io.revtree.store.KvStores;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,15 +63,7 @@ class SecretsIT {
     void cassandraLeaksNoSecret() throws Exception {
         String url = Stand.shared(Topology.CASSANDRA).url(tree);
         KvStores.open(url).close(); // creates the tables, for which the program's timeout is too short
-        StoreUrl parsed = StoreUrl.parse(url);
-        HostPort server = parsed.hosts(9042).get(0);
-        try (CqlSession admin = CqlSession.builder()
-                .addContactPoint(new InetSocketAddress(server.host(), server.port()))
-                .withLocalDatacenter("datacenter1")
-                .withConfigLoader(
-                        DriverConfigLoader.fromString("datastax-java-driver.basic.request.timeout = 30 seconds"))
-                .withAuthCredentials(String.valueOf(parsed.user()), String.valueOf(parsed.password()))
-                .build()) {
+        try (CqlSession admin = PlainSession.open(url)) {
             admin.execute("CREATE ROLE IF NOT EXISTS secretive WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '"
                     + PASSWORD + "'");
         }
@@ -132,7 +123,7 @@ class SecretsIT {
                 FailingStoreProgram.class.getName(),
                 log.toString()));
         for (String url : urls) {
-            command.add(UrlOptions.with(url, "requestTimeout=5s")); // each fault below takes this long
+            command.add(UrlOptions.with(url, "requestTimeout=5s")); // a fault takes this long
         }
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
