@@ -3,15 +3,13 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.commit.Branches;
-import io.revtree.gc.GarbageCollector;
-import io.revtree.gc.Pruner;
+import io.revtree.gc.Housekeeping;
 import io.revtree.history.CommitObject;
-import io.revtree.history.HistoryCuts;
-import io.revtree.history.MergeBases;
-import io.revtree.object.ObjectReader;
 import io.revtree.prolly.ChunkRules;
+import io.revtree.repository.HistorySearch;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Settings;
+import io.revtree.repository.Tags;
 import io.revtree.repository.TreeCopier;
 import io.revtree.repository.TreeOpener;
 import io.revtree.schema.TreeSchema;
@@ -26,7 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -279,7 +276,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws PrunedRevisionException if the commit of that time was pruned
      */
     public ConfigSnapshot at(Instant instant) {
-        return snapshot(repository().find(newest().commit(), instant));
+        return snapshot(history().at(newest().commit(), instant));
     }
 
     private ConfigSnapshot snapshot(CommitObject commit) {
@@ -325,15 +322,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws NoCommonAncestorException if no common ancestor is kept
      */
     public Commit mergeBase(String one, String other) {
-        Repository repository = repository();
-        HistoryCuts unused = repository.commits().reloadCuts();
-        List<CommitObject> bases =
-                new MergeBases(repository.commits()).of(repository.find(one), repository.find(other));
-        if (bases.isEmpty()) {
-            throw new NoCommonAncestorException(
-                    one + " and " + other + " have no commit in common that is still kept; compare them directly");
-        }
-        return bases.get(0).commit();
+        return history().mergeBase(one, other);
     }
 
     /**
@@ -344,7 +333,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws InvalidNameException if a tag cannot have this name
      */
     public Commit tag(String name) {
-        return tag(name, knownHead().commit());
+        return tagRefs().set(name, knownHead().commit());
     }
 
     /**
@@ -357,12 +346,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such revision
      */
     public Commit tag(String name, String revision) {
-        return tag(name, repository().find(revision));
-    }
-
-    private Commit tag(String name, CommitObject commit) {
-        repository().tag(name, commit);
-        return commit.commit();
+        return tagRefs().set(name, repository().find(revision));
     }
 
     /**
@@ -377,8 +361,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such revision
      */
     public boolean compareAndSetTag(String name, @Nullable CommitId expected, String revision) {
-        Repository repository = repository();
-        return repository.compareAndSetTag(name, expected == null ? null : expected.blob(), repository.find(revision));
+        return tagRefs().compareAndSet(name, expected, repository().find(revision));
     }
 
     /**
@@ -387,7 +370,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the tagged commits by the names of the tags
      */
     public SortedMap<String, Commit> tags() {
-        return commits(repository().tags());
+        return tagRefs().all();
     }
 
     /**
@@ -409,7 +392,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such tag
      */
     public void deleteTag(String name, Duration grace) {
-        repository().deleteTag(name, grace);
+        tagRefs().delete(name, grace);
     }
 
     /**
@@ -420,7 +403,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return whether there was such a tag, which was deleted
      */
     public boolean compareAndDeleteTag(String name, CommitId expected) {
-        return repository().compareAndDeleteTag(name, expected.blob());
+        return tagRefs().compareAndDelete(name, expected);
     }
 
     /**
@@ -431,7 +414,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such branch
      */
     public ConfigBranch branch(String name) {
-        return new ConfigBranch(repository(), branches.open(name), watches());
+        return rootBranches().open(name);
     }
 
     /**
@@ -444,7 +427,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such revision
      */
     public ConfigBranch branch(String name, String revision) {
-        return new ConfigBranch(repository(), branches.create(name, repository().find(revision)), watches());
+        return rootBranches().create(name, revision);
     }
 
     /**
@@ -453,7 +436,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the newest commits of the branches by the branches' names
      */
     public SortedMap<String, Commit> branches() {
-        return commits(repository().branches());
+        return CommitObject.commits(repository().branches());
     }
 
     /**
@@ -477,9 +460,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws InvalidNameException if it is the branch of this root
      */
     public void deleteBranch(String name, Duration grace) {
-        refuseOwnBranch(name);
-        branches.delete(name, grace);
-        watches().unfollow(name);
+        rootBranches().delete(name, grace);
     }
 
     /**
@@ -491,18 +472,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws InvalidNameException if it is the branch of this root
      */
     public boolean compareAndDeleteBranch(String name, CommitId expected) {
-        refuseOwnBranch(name);
-        boolean deleted = branches.compareAndDelete(name, expected.blob());
-        if (deleted) {
-            watches().unfollow(name);
-        }
-        return deleted;
-    }
-
-    private void refuseOwnBranch(String name) {
-        if (name.equals(name())) {
-            throw new InvalidNameException("'" + name + "' is the branch in use; switch to another branch first");
-        }
+        return rootBranches().compareAndDelete(name, expected);
     }
 
     /**
@@ -558,9 +528,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
-        Pruned result = new Pruner(repository(), retention, progress).run();
-        repository().settings().observer().pruned(result);
-        return result;
+        return housekeeping().prune(retention, progress);
     }
 
     /**
@@ -584,7 +552,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned previewPrune(Retention retention, Consumer<PruneProgress> progress) {
-        return new Pruner(repository(), retention, progress).preview();
+        return housekeeping().previewPrune(retention, progress);
     }
 
     /**
@@ -613,9 +581,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      *     then
      */
     public Collected collectGarbage(CollectOptions options) {
-        Collected result = new GarbageCollector(repository(), options).run();
-        repository().settings().observer().collected(result);
-        return result;
+        return housekeeping().collectGarbage(options);
     }
 
     /**
@@ -628,10 +594,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     private static RootStatistics statistics(Repository repository, BranchWatchers watches) {
-        ObjectReader reader = repository.context().reader();
-        long cacheBytes =
-                reader.cachedBytes() + repository.context().pathIndex().bytes();
-        return new RootStatistics(cacheBytes, reader.cacheMisses(), watches.commitsBehind());
+        return new RootStatistics(
+                repository.cacheBytes(), repository.context().reader().cacheMisses(), watches.commitsBehind());
     }
 
     /**
@@ -686,8 +650,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     private ConfigBranch target(String into) {
-        Repository repository = repository();
-        return new ConfigBranch(repository, branches.openToMergeInto(into), watches(), options());
+        return rootBranches().openToMergeInto(into, options());
     }
 
     /**
@@ -702,18 +665,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return whether the commit was found
      */
     public boolean landed(TransactionId id) {
-        Repository repository = repository();
-        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
-        return repository
-                .commits()
-                .all(repository.branches().values())
-                .anyMatch(commit -> commit.transaction().equals(id));
-    }
-
-    private static SortedMap<String, Commit> commits(SortedMap<String, CommitObject> objects) {
-        SortedMap<String, Commit> commits = new TreeMap<>();
-        objects.forEach((name, object) -> commits.put(name, object.commit()));
-        return commits;
+        return history().landed(id);
     }
 
     /**
@@ -723,6 +675,24 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     @Override
     public void close() {
         shut();
+    }
+
+    // Each of these refuses a root that is closed, as repository() does.
+
+    private RootBranches rootBranches() {
+        return new RootBranches(repository(), branches, watches());
+    }
+
+    private Tags tagRefs() {
+        return new Tags(repository());
+    }
+
+    private HistorySearch history() {
+        return new HistorySearch(repository());
+    }
+
+    private Housekeeping housekeeping() {
+        return new Housekeeping(repository());
     }
 
     /** Builder for a {@link ConfigRoot} with other settings than the defaults. Not thread-safe. */

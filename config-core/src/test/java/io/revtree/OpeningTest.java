@@ -283,6 +283,7 @@ class OpeningTest {
             assertThatThrownBy(() -> root.get("/")).isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> root.remove("/adapters/0")).isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> branch.remove("/adapters/0")).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> root.deleteBranch("side")).isInstanceOf(IllegalStateException.class);
             assertThat(snapshot.getDeep("/")).isEqualTo(Sample.base());
             assertThat(store.readBlobs(List.<BlobId>of())).isEqualTo(Map.of());
         }

@@ -56,6 +56,7 @@ class PackageOrderTest {
             "ProposedCommit",
             "Resync",
             "RetriedTransaction",
+            "RootBranches",
             "Schema",
             "ScheduledPruning",
             "Skipped",

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * The page docs/decisions/050-collecting.md explains why this is safe. A run keeps nothing for the next one: an
  * interrupted run has deleted some of the garbage, and the next run finds the rest.
  */
-public final class GarbageCollector {
+final class GarbageCollector {
 
     private static final int DELETE_AT_ONCE = 1_000;
     private static final int DRY_TRIES_MAX = 5;
@@ -54,7 +54,7 @@ public final class GarbageCollector {
     private long garbageBytes;
 
     /** Creates a collector for one tree. */
-    public GarbageCollector(Repository repository, CollectOptions options) {
+    GarbageCollector(Repository repository, CollectOptions options) {
         this.repository = repository;
         this.store = repository.store();
         this.options = options;
@@ -70,7 +70,7 @@ public final class GarbageCollector {
      *     deleted
      * @throws CollectionInterruptedException if the thread was interrupted; this is checked before each batch
      */
-    public Collected run() {
+    Collected run() {
         if (options.dryRun()) {
             sweep(markForDryRun(), null);
         } else {

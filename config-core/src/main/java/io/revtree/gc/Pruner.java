@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * A process that dies before step 4 has pruned nothing. A process that points a ref at a commit meanwhile also moves
  * the ref of the cuts. Then the pruner starts again and finds the new ref.
  */
-public final class Pruner {
+final class Pruner {
 
     private static final int TRIES_MAX = 20;
 
@@ -52,7 +52,7 @@ public final class Pruner {
      *
      * @param progress is called in the thread that prunes
      */
-    public Pruner(Repository repository, Retention retention, Consumer<PruneProgress> progress) {
+    Pruner(Repository repository, Retention retention, Consumer<PruneProgress> progress) {
         this.repository = repository;
         this.store = repository.store();
         this.retention = retention;
@@ -64,7 +64,7 @@ public final class Pruner {
      *
      * @throws ContentionException if others keep pruning, or keep naming old commits by refs
      */
-    public Pruned preview() {
+    Pruned preview() {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             RetentionWalk walk = select(repository.cutsRef().value());
@@ -80,7 +80,7 @@ public final class Pruner {
      *
      * @throws ContentionException if others keep pruning, or keep naming old commits by refs
      */
-    public Pruned run() {
+    Pruned run() {
         HistoryCutsRef shallow = repository.cutsRef();
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {

@@ -16,6 +16,8 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +129,13 @@ public record CommitObject(
                 instant(time),
                 sequence,
                 transaction);
+    }
+
+    /** Returns named commits as users see them. */
+    public static SortedMap<String, Commit> commits(SortedMap<String, CommitObject> objects) {
+        SortedMap<String, Commit> commits = new TreeMap<>();
+        objects.forEach((name, object) -> commits.put(name, object.commit()));
+        return commits;
     }
 
     /** Converts microseconds since 1970 to an instant. */

@@ -4,13 +4,11 @@ import io.revtree.CorruptObjectException;
 import io.revtree.DeletedBranch;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
-import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.gate.Checks;
 import io.revtree.gate.Gate;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.HistoryCuts;
 import io.revtree.history.PruneRetry;
 import io.revtree.hooks.TimeLimit;
 import io.revtree.object.Envelope;
@@ -21,10 +19,8 @@ import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefLifecycle;
-import io.revtree.refs.RefName;
 import io.revtree.refs.RevisionParser;
 import io.revtree.refs.StoreMeta;
-import io.revtree.refs.TagRef;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -32,11 +28,9 @@ import io.revtree.store.StoreLimits;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -44,7 +38,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One open tree: its schema, cache, branches and tags, as this process uses them. {@link TreeOpener} creates it.
+ * One open tree: its schema, cache, commits and refs, as this process uses them. {@link TreeOpener} creates it.
  * Thread-safe.
  */
 public final class Repository {
@@ -149,35 +143,6 @@ public final class Repository {
         return List.copyOf(deleted.values());
     }
 
-    /** Returns the commit of each tag, by name. */
-    public SortedMap<String, CommitObject> tags() {
-        return named(TagRef.PREFIX, (ref, value) -> TagRef.parse(ref, value).commit());
-    }
-
-    /**
-     * Sets a tag to a commit, whatever the tag named before.
-     *
-     * @throws PrunedRevisionException if the commit was pruned
-     */
-    public void tag(String name, CommitObject commit) {
-        refs.tag(RefName.check(name), commit, Retention.GRACE);
-    }
-
-    /**
-     * Sets a tag to a commit; returns false if the tag does not name the expected one.
-     *
-     * @param expected null if there must be no such tag
-     * @throws PrunedRevisionException if the commit was pruned
-     */
-    public boolean compareAndSetTag(String name, @Nullable BlobId expected, CommitObject commit) {
-        return refs.tag(RefName.check(name), commit, Retention.GRACE, named -> Objects.equals(named, expected));
-    }
-
-    /** Deletes a tag; returns false if there is none that names the expected commit. */
-    public boolean compareAndDeleteTag(String name, BlobId expected) {
-        return RefName.allowed(name) && refs.delete(TagRef.PREFIX + name, expected, Retention.GRACE);
-    }
-
     /**
      * Keeps a commit for a limited time, or until the registration is closed.
      *
@@ -240,20 +205,8 @@ public final class Repository {
                         "commit " + commit.id() + " was pruned meanwhile, and some of its objects are gone", damage);
     }
 
-    /**
-     * Deletes a tag.
-     *
-     * @param grace how long its commit is kept
-     * @throws RevisionNotFoundException if there is none
-     */
-    public void deleteTag(String name, Duration grace) {
-        if (!RefName.allowed(name) || !refs.delete(TagRef.PREFIX + name, null, Retention.checkGrace(grace))) {
-            throw new RevisionNotFoundException("there is no tag '" + RefName.shown(name) + "'");
-        }
-    }
-
-    private SortedMap<String, CommitObject> named(
-            String prefix, BiFunction<String, byte[], @Nullable BlobId> commitOf) {
+    /** Returns the commits that the refs with a prefix name, by the rest of the refs' names. */
+    SortedMap<String, CommitObject> named(String prefix, BiFunction<String, byte[], @Nullable BlobId> commitOf) {
         SortedMap<String, CommitObject> found = new TreeMap<>();
         store.listRefs(prefix).forEach((ref, value) -> {
             BlobId listed = commitOf.apply(ref, value);
@@ -319,22 +272,6 @@ public final class Repository {
         return new RevisionParser(store, commits).names(revision);
     }
 
-    /**
-     * Returns the commit that a branch was at at an instant.
-     *
-     * @param newest the newest commit of the branch
-     * @throws RevisionNotFoundException if the tree did not exist yet
-     */
-    public CommitObject find(CommitObject newest, Instant instant) {
-        HistoryCuts unused = commits.reloadCuts(); // another process may have pruned
-        CommitObject found = commits.latestAt(newest, CommitObject.micros(instant));
-        if (found == null) {
-            throw new RevisionNotFoundException("the tree did not exist yet at " + instant + "; its first commit is of "
-                    + CommitObject.instant(commits.ancestor(newest, 0).time()));
-        }
-        return found;
-    }
-
     /** Closes this repository; closing it again has no effect. */
     public void close() {
         closed = true;
@@ -377,6 +314,11 @@ public final class Repository {
     /** Returns the context for the schema with which the tree was opened. */
     public TreeContext context() {
         return context;
+    }
+
+    /** Returns roughly how many bytes of heap the cache of objects and the index of paths hold. */
+    public long cacheBytes() {
+        return context.reader().cachedBytes() + context.pathIndex().bytes();
     }
 
     /** Returns the store that holds the tree. */

@@ -1,0 +1,57 @@
+package io.revtree;
+
+import io.revtree.commit.Branches;
+import io.revtree.repository.Repository;
+import io.revtree.watch.BranchWatchers;
+import java.time.Duration;
+
+/**
+ * The branches of a root as its users get them, with their watches: opens, creates and deletes them. The root's own
+ * branch cannot be deleted. Thread-safe.
+ */
+final class RootBranches {
+
+    private final Repository repository;
+    private final Branches branches;
+    private final BranchWatchers watches;
+
+    RootBranches(Repository repository, Branches branches, BranchWatchers watches) {
+        this.repository = repository;
+        this.branches = branches;
+        this.watches = watches;
+    }
+
+    ConfigBranch open(String name) {
+        return new ConfigBranch(repository, branches.open(name), watches);
+    }
+
+    /** Returns the target of one merge, which the root does not follow. */
+    ConfigBranch openToMergeInto(String name, CommitOptions options) {
+        return new ConfigBranch(repository, branches.openToMergeInto(name), watches, options);
+    }
+
+    ConfigBranch create(String name, String revision) {
+        return new ConfigBranch(repository, branches.create(name, repository.find(revision)), watches);
+    }
+
+    void delete(String name, Duration grace) {
+        refuseOwn(name);
+        branches.delete(name, grace);
+        watches.unfollow(name);
+    }
+
+    boolean compareAndDelete(String name, CommitId expected) {
+        refuseOwn(name);
+        boolean deleted = branches.compareAndDelete(name, expected.blob());
+        if (deleted) {
+            watches.unfollow(name);
+        }
+        return deleted;
+    }
+
+    private void refuseOwn(String name) {
+        if (name.equals(repository.settings().branch())) {
+            throw new InvalidNameException("'" + name + "' is the branch in use; switch to another branch first");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.revtree.gc;
+
+import io.revtree.CollectOptions;
+import io.revtree.Collected;
+import io.revtree.PruneProgress;
+import io.revtree.Pruned;
+import io.revtree.Retention;
+import io.revtree.repository.Repository;
+import java.util.function.Consumer;
+
+/** Entry to this package: runs prunes and garbage collections of a tree, and tells its observer the results. Thread-safe. */
+public final class Housekeeping {
+
+    private final Repository repository;
+
+    public Housekeeping(Repository repository) {
+        this.repository = repository;
+    }
+
+    /** Drops the commits that a retention does not keep. */
+    public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
+        Pruned result = new Pruner(repository, retention, progress).run();
+        repository.settings().observer().pruned(result);
+        return result;
+    }
+
+    /** Returns what {@link #prune} would do now. */
+    public Pruned previewPrune(Retention retention, Consumer<PruneProgress> progress) {
+        return new Pruner(repository, retention, progress).preview();
+    }
+
+    /** Deletes unreachable objects. */
+    public Collected collectGarbage(CollectOptions options) {
+        Collected result = new GarbageCollector(repository, options).run();
+        repository.settings().observer().collected(result);
+        return result;
+    }
+}
