@@ -14,6 +14,11 @@
   <name>Revtree RocksDB store</name>
   <description>A durable KvStore embedded in the process, on RocksDB.</description>
 
+  <properties>
+    <!-- The core waits for this module. Two JVMs share its test classes. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.revtree</groupId>
