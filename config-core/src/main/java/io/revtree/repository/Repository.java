@@ -88,7 +88,7 @@ public final class Repository {
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, this::now);
-        this.checks = new Checks(settings.checks(), settings.hookTimeout());
+        this.checks = settings.allChecks();
         this.storeId = meta.storeId();
         this.compress = meta.compress();
         this.openedHead = openedHead;

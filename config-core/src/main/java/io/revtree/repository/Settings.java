@@ -3,6 +3,7 @@ package io.revtree.repository;
 import io.revtree.ConfigObserver;
 import io.revtree.MergePolicy;
 import io.revtree.gate.Check;
+import io.revtree.gate.Checks;
 import io.revtree.history.CommitInfo;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.refs.RefName;
@@ -139,6 +140,11 @@ public record Settings(
     public Settings withCheck(Check another) {
         return with(copy ->
                 copy.checks = Stream.concat(checks.stream(), Stream.of(another)).toList());
+    }
+
+    /** Returns a new list of all checks at the gate, in their order, for the first commit of a tree and for all later ones. */
+    Checks allChecks() {
+        return new Checks(checks, hookTimeout);
     }
 
     public Settings withRules(ChunkRules other) {

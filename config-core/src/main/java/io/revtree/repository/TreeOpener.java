@@ -6,7 +6,6 @@ import io.revtree.NoTreeException;
 import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
 import io.revtree.gate.Candidate;
-import io.revtree.gate.Checks;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.PruneRetry;
@@ -215,7 +214,7 @@ public final class TreeOpener {
                 Tree.of(new TreeContext(schema.root(), reader, rules), initial).seal();
         tree.collectNew(null, batch);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
-        new Checks(settings.checks(), settings.hookTimeout())
+        settings.allChecks()
                 .of(
                         new Candidate(settings.branch(), info, tree.emptied(), tree, null, schemaId, true),
                         TimeLimit::alone)
