@@ -112,7 +112,8 @@ class OpenApiTest {
     }
 
     private static JsonObject read() {
-        try (InputStream in = Objects.requireNonNull(Routes.class.getResourceAsStream("openapi.json"))) {
+        try (InputStream in =
+                Objects.requireNonNull(Routes.class.getResourceAsStream("/io/revtree/server/openapi.json"))) {
             return JsonParser.parseReader(new InputStreamReader(in, StandardCharsets.UTF_8))
                     .getAsJsonObject();
         } catch (IOException e) {
