@@ -638,6 +638,9 @@ public class ConfigBranch extends TreeEditor {
 
     @Override
     void make(EditDescription description, UnaryOperator<Tree> edit) {
+        if (options.expected() != null) {
+            branch.hooks().refuseInBeforeHook(); // the edit would join another commit, and land whatever it changes
+        }
         writer.edit(description::message, edit);
     }
 

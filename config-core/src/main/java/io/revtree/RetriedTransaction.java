@@ -28,7 +28,8 @@ final class RetriedTransaction {
     /** Runs and commits edits as {@link ConfigBranch#transact} describes. */
     <R> R run(Function<ConfigTransaction, R> edits) {
         Worktree joined = branch.hooks().currentWorktree();
-        if (joined == null) {
+        // Edits that expect a change need a commit of their own, which a before hook is refused.
+        if (joined == null || options.expected() != null) {
             return retry(edits);
         }
         repository.checks().refuseInCheck();

@@ -222,6 +222,21 @@ class ChangeIdTest extends CheckedRoots {
     }
 
     @Test
+    void anEditThatJoinsTheCommitOfABeforeHookCannotExpectAChange() {
+        ConfigBranch expecting = expecting(root, id(root, UPGRADE));
+        List<Runnable> edits = List.of(
+                () -> expecting.add("/notes", note("unreviewed")),
+                () -> expecting.proxy("/").add("/notes", note("unreviewed")),
+                () -> expecting.transactVoid(tx -> tx.add("/notes", note("unreviewed"))));
+        for (Runnable edit : edits) {
+            Registration hook = root.proxy("/adapters/2").before(ChangeKind.UPDATE, change -> edit.run());
+            assertThatThrownBy(() -> set(root, "2", "new")).isInstanceOf(RejectedChangeException.class);
+            hook.close();
+        }
+        assertThat(root.count("/notes")).isZero();
+    }
+
+    @Test
     void aPreviewWithConflictsHasNoId() {
         try (ConfigTransaction tx = root.begin()) {
             UPGRADE.accept(tx);
