@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Refusals(String server, boolean hasToken, Answers answers) {
 
+    private static final String SHORTER = "give shorter paths and conditions";
+
     static String type(HttpURLConnection response) {
         return Objects.requireNonNullElse(response.getContentType(), "").toLowerCase(Locale.ROOT);
     }
@@ -65,6 +67,13 @@ record Refusals(String server, boolean hasToken, Answers answers) {
 
     private RuntimeException byServer(ApiRequest request, int status, JsonObject problem) {
         String detail = Answers.text(problem, "detail");
+        if (status == 413) {
+            return RequestException.unfit(
+                    detail + "; a command is one request, so import or edit a smaller part of the tree");
+        }
+        if (status == 414) {
+            return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);
+        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);
@@ -123,6 +132,7 @@ record Refusals(String server, boolean hasToken, Answers answers) {
         }
         String remedy = switch (status) {
             case 413 -> "raise its limit for requests (client_max_body_size in nginx)";
+            case 414 -> SHORTER + ", or raise its limit for URLs (large_client_header_buffers in nginx)";
             case 401, 403, 407 -> "check its access rules";
             case 408, 429 -> "try again later";
             default -> status >= 500 ? "check that the server behind it runs" : "check the host, port and path";

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "completion",
         description = {
             "Print a script that lets a shell complete commands, options, branches, tags and paths.",
-            "Paths, branches and tags are those of the store in --store or REVTREE_STORE."
+            "Paths, branches and tags are those of the tree that --store, --server or their variables name."
         },
         footer = {
             "",

@@ -121,6 +121,7 @@ class ConnectingTest {
             200 | text/html                | <html>    | not a Revtree server
             200 | application/json         | {"a": 1}  | not one of Revtree
             200 | application/json         | [1        | not one of Revtree
+            414 | text/html                | <html>    | shorter paths
             502 | text/html                | <html>    | check that the server behind it runs
             307 | text/plain               | moved     | redirects to /elsewhere;
             """)
@@ -146,6 +147,21 @@ class ConnectingTest {
             assertThat(requests).hasValue(1);
         } finally {
             other.stop(0);
+        }
+    }
+
+    @Test
+    void aRequestBeyondALimitIsRefusedWithARemedyForTheShell() {
+        try (ServedSite site =
+                new ServedSite(builder -> builder.withoutLogin("anna").bodyBytes(1_024))) {
+            TreeHead head = site.remote.head(null);
+
+            assertThatThrownBy(() -> head.write(assigning("/single", "text=" + "x".repeat(2_000)), COMMIT))
+                    .isInstanceOf(ConfigException.class)
+                    .hasMessageContainingAll("1024 bytes", "a smaller part of the tree");
+            assertThatThrownBy(() -> head.get("/items/" + "x".repeat(33_000), 0))
+                    .isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("shorter paths");
         }
     }
 
