@@ -17,6 +17,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.Edit;
+import io.revtree.v1.TreeProtos.WatchEvent;
 import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
 import java.net.Socket;
@@ -30,10 +31,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -156,7 +156,7 @@ class SmallHeapTest {
     }
 
     @Test
-    void watchersThatDoNotReadHoldNoCopyOfALargeEventEach() throws IOException {
+    void watchersThatDoNotReadNeitherFillTheHeapWithALargeEventNorDelayOthers() throws IOException {
         WatchRequest watch = WatchRequest.newBuilder().setPattern("/devices/*").build();
         Device large = Device.newBuilder()
                 .setId("large")
@@ -173,20 +173,21 @@ class SmallHeapTest {
                 stalled.await(frame -> frame.stream() == stream && frame.type() == RawHttp2.DATA);
             }
 
+            Iterator<WatchEvent> reading = grpc.stream("Watch", watch, WatchEvent.getDefaultInstance());
+            assertThat(reading.next().hasCommit()).isFalse();
+
             assertThat(call(grpc, "Commit", commit.toByteArray())).isEqualTo("read");
 
-            // Each watch gets its turn when one before it is cancelled.
-            Set<Integer> begun = new HashSet<>();
-            while (begun.size() < watches) {
-                int stream =
-                        stalled
-                                .await(frame -> frame.type() == RawHttp2.DATA
-                                        && frame.content().length() > 1_000)
-                                .stream();
-                if (begun.add(stream)) {
-                    stalled.send(RawHttp2.RST_STREAM, 0, stream, RawHttp2.number(8));
-                }
+            WatchEvent event = reading.next();
+            while (event.getEventCase() == WatchEvent.EventCase.EVENT_NOT_SET) {
+                event = reading.next();
             }
+            assertThat(event.getCommit().getChanges(0).getAfter()).isEqualTo(Any.pack(large));
+            // The reader has not had to wait until the server gave the others up.
+            stalled.send(RawHttp2.PING, 0, 0, new byte[8]);
+            assertThat(stalled.await(frame -> frame.type() == RawHttp2.PING || frame.type() == RawHttp2.RST_STREAM)
+                            .type())
+                    .isEqualTo(RawHttp2.PING);
         }
         assertThat(server.isAlive()).isTrue();
     }

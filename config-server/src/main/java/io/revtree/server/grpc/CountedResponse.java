@@ -1,5 +1,6 @@
 package io.revtree.server.grpc;
 
+import io.revtree.server.transport.SlicedWrite;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -20,6 +21,7 @@ final class CountedResponse extends Response.Wrapper {
     private long unwritten;
     private boolean isEnded;
     private @Nullable CompletableFuture<Void> waiter;
+    private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
 
     /** @param broken is told of a write that has failed */
     CountedResponse(Request request, Response response, Consumer<Throwable> broken) {
@@ -48,7 +50,23 @@ final class CountedResponse extends Response.Wrapper {
     @Override
     public void write(boolean isLast, @Nullable ByteBuffer content, Callback callback) {
         int bytes = content == null ? 0 : content.remaining();
-        super.write(isLast, content, Callback.from(callback, Callback.from(() -> count(bytes, false), broken)));
+        Callback counting = Callback.from(callback, Callback.from(() -> count(bytes, false), broken));
+        // Jetty takes one write at a time, and the library may still flush when a shared message begins.
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        CompletableFuture<Void> before;
+        synchronized (this) {
+            before = lastWrite;
+            lastWrite = own;
+        }
+        var unused =
+                before.thenRun(() -> super.write(isLast, content, Callback.from(() -> own.complete(null), counting)));
+    }
+
+    /** Writes a message without a copy of it, past grpc-java. All earlier ones must have been {@link #written}. */
+    void writeShared(byte[] message, Callback sent) {
+        queue(message.length);
+        ByteBuffer prefix = ByteBuffer.allocate(ReceivedMessage.PREFIX_BYTES).putInt(1, message.length);
+        write(false, prefix, Callback.from(() -> SlicedWrite.start(this, message, sent), sent::failed));
     }
 
     /** Notes that nothing more will be written. */

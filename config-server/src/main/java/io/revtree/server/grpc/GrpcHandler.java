@@ -76,8 +76,7 @@ public final class GrpcHandler extends Handler.Wrapper {
         this.health = new Health(isReady);
         List<ServerServiceDefinition> services = new ArrayList<>(new Reflection().services());
         services.add(health.service());
-        services.add(
-                TreeMethods.service(new GrpcWatches(watches, limits.memory().bodyBytesMax(), server)));
+        services.add(TreeMethods.service(new GrpcWatches(watches, server.getThreadPool())));
         this.servlet = new GrpcServlet(services, server.getThreadPool());
         setHandler(servlet.handler());
     }

@@ -6,7 +6,6 @@ import io.grpc.stub.StreamObserver;
 import io.revtree.CommitId;
 import io.revtree.server.message.Fields;
 import io.revtree.server.message.TreeMessages;
-import io.revtree.server.transport.RequestLimit;
 import io.revtree.server.watch.EventFormat;
 import io.revtree.server.watch.EventSink;
 import io.revtree.server.watch.Watches;
@@ -16,20 +15,16 @@ import io.revtree.v1.TreeProtos.WatchRequest;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * The method {@code Watch}. The library copies an event for each client, so the copies of large events take turns in a
- * limited memory. Thread-safe.
+ * The method {@code Watch}. The library copies a message for each client, so large events pass it by: clients that
+ * do not read would fill the heap with their copies. Thread-safe.
  */
 final class GrpcWatches {
 
-    /** Length up to which the events that are sent together need no memory of their own. */
-    private static final int SHORT_BYTES_MAX = 16 << 10;
-
-    /** Longer than a client that does not read keeps its connection. */
-    private static final long WAIT_MILLIS_MAX = 60_000;
+    /** Length up to which an event goes through the library. */
+    private static final int COPIED_BYTES_MAX = 16 << 10;
 
     private static final EventFormat FORMAT = new EventFormat() {
         @Override
@@ -47,15 +42,11 @@ final class GrpcWatches {
     };
 
     private final Watches watches;
-    private final long copiesBytesMax;
-    private final RequestLimit copies;
     private final Executor threads;
 
-    GrpcWatches(Watches watches, long copiesBytesMax, Server server) {
+    GrpcWatches(Watches watches, Executor threads) {
         this.watches = watches;
-        this.copiesBytesMax = copiesBytesMax;
-        this.copies = new RequestLimit(copiesBytesMax, Watches.STREAMS_MAX, WAIT_MILLIS_MAX, () -> server);
-        this.threads = server.getThreadPool();
+        this.threads = threads;
     }
 
     /** Begins a watch. The call stays open when this returns. */
@@ -88,16 +79,13 @@ final class GrpcWatches {
 
         @Override
         public void send(List<byte[]> events, Callback sent) {
-            long bytes = events.stream().mapToLong(event -> event.length).sum();
-            if (bytes <= SHORT_BYTES_MAX) {
-                copy(events, sent);
+            // A large event comes alone, and after the position, with which the library has begun the response.
+            if (events.size() == 1 && events.get(0).length > COPIED_BYTES_MAX) {
+                exchange.response()
+                        .writeShared(
+                                events.get(0), Callback.from(() -> threads.execute(sent::succeeded), sent::failed));
                 return;
             }
-            long held = Math.min(bytes, copiesBytesMax);
-            copies.acquire(held, () -> copy(events, Callback.from(() -> copies.release(held), sent)), sent::failed);
-        }
-
-        private void copy(List<byte[]> events, Callback sent) {
             try {
                 events.forEach(out::onNext);
             } catch (RuntimeException | OutOfMemoryError e) {

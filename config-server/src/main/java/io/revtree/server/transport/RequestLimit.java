@@ -21,7 +21,6 @@ public final class RequestLimit {
 
     private static final int WAITING_MAX = 1_000;
 
-    private final int waitingMax;
     private final long waitMillisMax;
     private final Supplier<Server> server;
 
@@ -43,12 +42,6 @@ public final class RequestLimit {
      * @param server has the threads, once it has started
      */
     public RequestLimit(long amountMax, long waitMillisMax, Supplier<Server> server) {
-        this(amountMax, WAITING_MAX, waitMillisMax, server);
-    }
-
-    /** Creates a limit for which a given number of requests may wait. */
-    public RequestLimit(long amountMax, int waitingMax, long waitMillisMax, Supplier<Server> server) {
-        this.waitingMax = waitingMax;
         this.free = amountMax;
         this.waitMillisMax = waitMillisMax;
         this.server = server;
@@ -83,7 +76,7 @@ public final class RequestLimit {
             isFree = waiting.isEmpty() && amount <= free;
             if (isFree) {
                 free -= amount;
-            } else if (waiting.size() < waitingMax) {
+            } else if (waiting.size() < WAITING_MAX) {
                 Runnable expire = () -> expire(granted, refuse);
                 Scheduler.Task expiry =
                         server.get().getScheduler().schedule(expire, waitMillisMax, TimeUnit.MILLISECONDS);

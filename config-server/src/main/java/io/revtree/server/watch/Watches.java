@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The open watches of a server. They get heart-beats, and end with their login, their branch or the server. Thread-safe. */
 public final class Watches implements AutoCloseable {
 
-    public static final int STREAMS_MAX = 10_000;
+    private static final int STREAMS_MAX = 10_000;
 
     /** The longest time between two looks at whether the watched branches exist; any process can delete one. */
     private static final long CHECK_MILLIS_MAX = 1_000;
