@@ -20,10 +20,10 @@ final class Relay implements AutoCloseable {
     /** The number of writes that have reached the relay. */
     final AtomicInteger writes = new AtomicInteger();
 
-    /** Whether the connection of a write ends when its answer begins. */
+    /** True if the connection of a write ends when its answer begins. */
     volatile boolean losesAnswersOfWrites;
 
-    /** Whether a connection ends before the last bytes of an answer. */
+    /** True if a connection ends before the last bytes of an answer. */
     volatile boolean cutsAnswers;
 
     private final ServerSocket entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
