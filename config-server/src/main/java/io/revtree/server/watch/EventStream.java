@@ -144,10 +144,16 @@ final class EventStream {
         return feed;
     }
 
-    /** Ends the stream as {@link #close()} does, and tells the client that the branch was deleted. */
+    /** Ends the stream after the event that is being sent, and tells the client that the branch was deleted. */
     void closeDeleted() {
         isBranchDeleted = true;
-        close();
+        synchronized (this) {
+            isClosing = true;
+            if (isWriting) {
+                return;
+            }
+        }
+        end(null);
     }
 
     /** Ends a watch. Not while this stream is locked, since that waits for a call of {@link #changed}. */
