@@ -30,8 +30,8 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
- * Chromium with the page of a server. Tests are skipped where {@code chromium} or {@code chromedriver} is not installed,
- * unless {@code -Drevtree.it.require=all} demands them.
+ * Chromium with the page of a server. Its tests take minutes, so they run on request: with {@code -Drevtree.it.page} where
+ * {@code chromium} and {@code chromedriver} are installed, and always with {@code -Drevtree.it.require=all}.
  */
 final class Browser implements AutoCloseable {
 
@@ -52,6 +52,9 @@ final class Browser implements AutoCloseable {
 
     /** Opens a browser for the server at a URL, which may have a prefix. */
     static Browser open(String server, boolean isDark) {
+        Assumptions.assumeTrue(
+                Boolean.getBoolean("revtree.it.page") || "all".equals(System.getProperty("revtree.it.require")),
+                "tests in a browser run on request: -Drevtree.it.page");
         File driver = program("chromedriver");
         File chromium = program("chromium");
         if (driver == null || chromium == null) {

@@ -19,7 +19,7 @@ import java.time.ZoneOffset;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Takes the pictures of the manual. {@code -Drevtree.pictures=docs/images} renews them there. */
+/** Takes the pictures of the manual. {@code -Drevtree.it.page -Drevtree.pictures=docs/images} renews them there. */
 class PagePicturesIT {
 
     private static final String DEVICE = "/devices/onu-07-11";
