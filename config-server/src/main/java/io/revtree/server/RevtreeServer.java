@@ -220,7 +220,7 @@ public final class RevtreeServer implements AutoCloseable {
          * @return this builder
          */
         public Builder tokens(TokenFile file) {
-            logins.add(file);
+            logins.add(file::caller);
             return this;
         }
 
@@ -251,7 +251,7 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalStateException("client certificates need TLS; call tls first");
             }
             tls = new PortTls(tls.certificate(), tls.key(), authorities);
-            logins.add(new CertificateLogin(file, file::named));
+            logins.add(new CertificateLogin(file::caller, file::named));
             return this;
         }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * File with the tokens of callers: a line for each, with the role, the SHA-256 hash of the token and the name. It is read
  * again when it changes. Only its owner may read it. Several processes can change it at once. Thread-safe.
  */
-public final class TokenFile implements Login {
+public final class TokenFile {
 
     private static final String PREFIX = "revtree_";
     private static final int TOKEN_BYTES = 32;
@@ -102,8 +102,9 @@ public final class TokenFile implements Login {
         return others;
     }
 
-    @Override
-    public @Nullable Caller caller(Request request) {
+    /** Returns the caller whose token a request has; null if it has no known one. */
+    @Nullable
+    Caller caller(Request request) {
         String token = Login.token(request);
         return token == null ? null : callers().get(hash(token));
     }

@@ -62,11 +62,13 @@ final class ApiComparison {
     private static Map<String, JApiCompatibility> parts(JApiClass type, JarClasses released) {
         Map<String, JApiCompatibility> parts = new LinkedHashMap<>();
         parts.put("", type);
-        // Members of a hidden superclass are compared as part of the class.
+        // Members of a hidden superclass or interface are compared as part of the class.
         if (released.isPublic(type.getSuperclass().getOldSuperclassName().orElse(""))) {
             parts.put(" by its superclass", type.getSuperclass());
         }
-        type.getInterfaces().forEach(each -> parts.put(" by " + each.getFullyQualifiedName(), each));
+        type.getInterfaces().stream()
+                .filter(each -> !released.hides(each.getFullyQualifiedName()))
+                .forEach(each -> parts.put(" by " + each.getFullyQualifiedName(), each));
         type.getFields().forEach(each -> parts.put(" of " + each.getName(), each));
         type.getConstructors().forEach(each -> parts.put(" of " + signature(each), each));
         type.getMethods().forEach(each -> parts.put(" of " + signature(each), each));

@@ -35,6 +35,11 @@ final class JarClasses extends ClassLoader {
         return file != null && (new ClassReader(file).getAccess() & (Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED)) != 0;
     }
 
+    /** Returns whether the jar has a class that programs cannot name. */
+    boolean hides(String name) {
+        return files.containsKey(name.replace('.', '/') + SUFFIX) && !isPublic(name);
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         byte[] file = files.get(name.replace('.', '/') + SUFFIX);

@@ -48,8 +48,8 @@ final class PublicApi {
             RevtreeMetrics.class,
             ConfigChanged.class);
 
-    /** The code that protoc generates for the server. {@link GrpcServices} holds what it is generated from. */
-    private static final String GENERATED = "io/revtree/(v1|server/wire)/.*";
+    /** The server's inner packages, and the code that protoc generates for it, whose source {@link GrpcServices} holds. */
+    private static final String INTERNAL = "io/revtree/(v1|server/[a-z]+)/.*";
 
     private static final String SUFFIX = ".class";
     private static final String MODULE = "module-info.class";
@@ -78,7 +78,7 @@ final class PublicApi {
     /** Returns whether a class file is in a package that is exported to all. Without a module, every package is. */
     private static Predicate<String> exported(byte @Nullable [] module) {
         if (module == null) {
-            return file -> !file.matches(GENERATED);
+            return file -> !file.matches(INTERNAL);
         }
         List<String> packages = ModuleDescriptor.read(ByteBuffer.wrap(module)).exports().stream()
                 .filter(export -> !export.isQualified())
