@@ -16,6 +16,9 @@ public sealed interface BranchUpdate {
         if (this instanceof Merge merge) {
             return new Merge(other, merge.merged, merge.schema);
         }
+        if (this instanceof Restart) {
+            return new Restart(other);
+        }
         if (this instanceof Upgrade) {
             return new Upgrade(other);
         }
@@ -28,6 +31,14 @@ public sealed interface BranchUpdate {
      * @param tree the tree of the commit
      */
     record Change(Tree tree) implements BranchUpdate {}
+
+    /**
+     * New commit without a parent, which makes all history of a side branch garbage. None is made if the tree equals
+     * that of the head.
+     *
+     * @param tree the tree of the commit
+     */
+    record Restart(Tree tree) implements BranchUpdate {}
 
     /**
      * New commit that replaces the schema of the branch by that of the program. None is made if schema and tree equal

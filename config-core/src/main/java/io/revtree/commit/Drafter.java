@@ -89,6 +89,9 @@ final class Drafter {
         if (!next.moves()) {
             return Draft.unchanged(base);
         }
+        if (update instanceof BranchUpdate.Restart) {
+            return restart(base, info, next);
+        }
         return update instanceof BranchUpdate.FastForward forward
                 ? fastForward(base, forward)
                 : commit(base, info, next, update instanceof BranchUpdate.Merge merge ? merge.merged() : null);
@@ -137,17 +140,32 @@ final class Drafter {
         return new Candidate(branch, info, before, next.tree(), base.commit().schema(), next.schema(), next.moves());
     }
 
-    /** @param merged the second parent; null for none */
-    private Draft commit(BranchHead base, CommitInfo info, Settled next, @Nullable CommitObject merged) {
-        // Collect the schema if it is a new one, and the objects that the base does not have.
-        CommitObject parent = base.commit();
+    /** Returns the schema if it is a new one, and the objects of the tree that the base does not have. */
+    private ObjectBatch newObjects(BranchHead base, Settled next) {
         Tree tree = next.tree();
         ObjectBatch batch = repository.newBatch();
-        if (!next.schema().equals(parent.schema())) {
+        if (!next.schema().equals(base.commit().schema())) {
             repository.schemas().collect(next.schema(), batch);
         }
         boolean isSameContext = base.tree().context() == tree.context();
         tree.collectNew(isSameContext ? base.tree() : landed.get().tree().in(tree.context()), batch);
+        return batch;
+    }
+
+    private Draft restart(BranchHead base, CommitInfo info, Settled next) {
+        ObjectBatch batch = newObjects(base, next);
+        CommitObject first =
+                CommitObject.write(next.tree().id(), next.schema(), List.of(), 0, repository.now(), info, null, batch);
+        HeadRef head = base.ref().rebornAt(first);
+        return new Draft(
+                base, new BranchHead(head.value(), head, first, next.tree(), SkipChain.of(first)), batch, false, null);
+    }
+
+    /** @param merged the second parent; null for none */
+    private Draft commit(BranchHead base, CommitInfo info, Settled next, @Nullable CommitObject merged) {
+        CommitObject parent = base.commit();
+        Tree tree = next.tree();
+        ObjectBatch batch = newObjects(base, next);
         // Write the commit object. It is strictly newer than a second parent, so that times order all ancestors.
         long time = Math.max(repository.now(), parent.time());
         SkipChain skipTarget = base.skipChain().targetOfChild(repository.commits());

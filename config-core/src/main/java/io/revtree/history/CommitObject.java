@@ -61,6 +61,9 @@ public record CommitObject(
 
     private static final int PARENTS_MAX = 2;
 
+    /** First half of the transaction of each side commit: "~revtree" in ASCII. */
+    private static final long SIDE_MARK = 0x7e72657674726565L;
+
     /**
      * Link to a distant first-parent ancestor.
      *
@@ -116,6 +119,16 @@ public record CommitObject(
     /** Returns the id of the first parent; null for the first commit of a tree. */
     public @Nullable BlobId firstParent() {
         return parents.isEmpty() ? null : parents.get(0);
+    }
+
+    /** Returns whether this is a commit of a side branch, and so not a revision. */
+    public boolean isSide() {
+        return transaction.high() == SIDE_MARK;
+    }
+
+    /** Returns a new transaction for a commit of a side branch. */
+    public static TransactionId sideTransaction() {
+        return new TransactionId(SIDE_MARK, TransactionId.random().low());
     }
 
     /** Returns the commit as the public API shows it. */

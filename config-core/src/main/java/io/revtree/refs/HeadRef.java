@@ -31,6 +31,14 @@ public record HeadRef(BlobId commit, long sequence, long epoch, long birth, long
         return new HeadRef(next.id(), next.sequence(), epoch, birth, 0);
     }
 
+    /**
+     * Returns the value after the branch has begun again with a commit that has no parent. It has a new birth, because
+     * readers of refs rely on a head of the same birth to descend from the older ones.
+     */
+    public HeadRef rebornAt(CommitObject first) {
+        return born(first).inEpoch(epoch);
+    }
+
     /** Returns the value with the epoch of a collection. */
     public HeadRef inEpoch(long newEpoch) {
         return new HeadRef(commit, sequence, newEpoch, birth, pendingUntil);

@@ -107,6 +107,15 @@ public final class RefWriter {
 
     /** Deletes a ref; returns false if there is none. */
     public boolean delete(String ref) {
+        return delete(ref, () -> {});
+    }
+
+    /**
+     * Deletes a ref; returns false if there is none.
+     *
+     * @param seen runs after each read of the ref, before the value that was read is deleted
+     */
+    boolean delete(String ref, Runnable seen) {
         boolean found = false;
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
@@ -115,6 +124,7 @@ public final class RefWriter {
                 return found;
             }
             found = true;
+            seen.run();
             if (moved(ref, held, null)) {
                 return true;
             }

@@ -13,21 +13,28 @@ import java.util.HexFormat;
 
 /**
  * Value of the ref {@code meta}: the constants of a tree, which its creator decides once and for all, except for
- * compression.
+ * compression and the format version.
  *
+ * @param formatVersion from {@link #VERSION_FIRST} to {@link #VERSION_NEWEST}
  * @param storeId 16 random bytes as hex
  * @param rules where chunks end
  * @param firstCommit the commit that creates the tree
  * @param firstBranch the branch that begins with that commit
- * @param compress whether new objects are compressed; the only constant that can be changed later
+ * @param compress whether new objects are compressed
  */
-public record StoreMeta(String storeId, ChunkRules rules, BlobId firstCommit, String firstBranch, boolean compress) {
+public record StoreMeta(
+        int formatVersion, String storeId, ChunkRules rules, BlobId firstCommit, String firstBranch, boolean compress) {
 
     /** Name of the ref. */
     public static final String REF = "meta";
 
+    /** Format version that every release reads. It has no side branches. */
+    public static final int VERSION_FIRST = 1;
+
+    /** Format version of new trees, which may have side branches. */
+    public static final int VERSION_NEWEST = 2;
+
     private static final String MAGIC = "revtree";
-    private static final int FORMAT_VERSION = 1;
     private static final String HASH = "SHA-256";
     private static final int SALT_BYTES = 16;
     private static final int CODEC_PLAIN = 0;
@@ -50,9 +57,10 @@ public record StoreMeta(String storeId, ChunkRules rules, BlobId firstCommit, St
         if (!meta.getMagic().equals(MAGIC)) {
             throw new UnreadableTreeException("the ref meta of this store is not that of a tree");
         }
-        if (meta.getFormatVersion() != FORMAT_VERSION) {
+        if (meta.getFormatVersion() < VERSION_FIRST || meta.getFormatVersion() > VERSION_NEWEST) {
             throw new UnreadableTreeException("the tree has format " + Integer.toUnsignedString(meta.getFormatVersion())
-                    + ", this program reads format " + FORMAT_VERSION + "; use a newer version of the program");
+                    + ", this program reads formats " + VERSION_FIRST + " to " + VERSION_NEWEST
+                    + "; use a newer version of the program");
         }
         if (!meta.getHash().equals(HASH)) {
             throw new UnreadableTreeException("the tree is hashed with '" + meta.getHash() + "', this program knows "
@@ -67,6 +75,7 @@ public record StoreMeta(String storeId, ChunkRules rules, BlobId firstCommit, St
             throw new CorruptObjectException("the name of the first branch in the ref meta is not allowed");
         }
         return new StoreMeta(
+                meta.getFormatVersion(),
                 HexFormat.of().formatHex(meta.getStoreId().toByteArray()),
                 rules(meta),
                 RefValues.id(REF, meta.getFirstCommit()),
@@ -102,7 +111,7 @@ public record StoreMeta(String storeId, ChunkRules rules, BlobId firstCommit, St
                 .putLong(rules.salt1());
         return RefProtos.Meta.newBuilder()
                 .setMagic(MAGIC)
-                .setFormatVersion(FORMAT_VERSION)
+                .setFormatVersion(formatVersion)
                 .setStoreId(ByteString.copyFrom(HexFormat.of().parseHex(storeId)))
                 .setHash(HASH)
                 .setLeaf(cut(rules.leaf()))
@@ -117,12 +126,22 @@ public record StoreMeta(String storeId, ChunkRules rules, BlobId firstCommit, St
 
     /** Returns the value of the ref with compression of new objects switched on or off. */
     public static byte[] withCompression(byte[] value, boolean compress) {
+        return fields(value)
+                .setCodec(compress ? CODEC_ZSTD : CODEC_PLAIN)
+                .build()
+                .toByteArray();
+    }
+
+    /** Returns the value of the ref with another format version. */
+    public static byte[] withFormatVersion(byte[] value, int formatVersion) {
+        return fields(value).setFormatVersion(formatVersion).build().toByteArray();
+    }
+
+    /** Returns all fields of a sound value, also those that this program does not know. */
+    private static RefProtos.Meta.Builder fields(byte[] value) {
         var unused = parse(value);
         try {
-            return RefProtos.Meta.parseFrom(value).toBuilder()
-                    .setCodec(compress ? CODEC_ZSTD : CODEC_PLAIN)
-                    .build()
-                    .toByteArray();
+            return RefProtos.Meta.parseFrom(value).toBuilder();
         } catch (InvalidProtocolBufferException e) {
             throw new UnreadableTreeException("the ref meta of this store is not that of a tree", e);
         }

@@ -20,6 +20,7 @@ import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefLifecycle;
 import io.revtree.refs.RevisionParser;
+import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
@@ -55,9 +56,9 @@ public final class Repository {
     private final Schemas schemas;
     private final RefLifecycle refs;
     private final Checks checks;
-    private final String storeId;
-    private final boolean compress;
+    private final StoreMeta meta;
     private final byte @Nullable [] openedHead;
+    private volatile int formatVersion;
     private volatile boolean closed;
 
     /**
@@ -89,8 +90,8 @@ public final class Repository {
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, this::now);
         this.checks = settings.allChecks();
-        this.storeId = meta.storeId();
-        this.compress = meta.compress();
+        this.meta = meta;
+        this.formatVersion = meta.formatVersion();
         this.openedHead = openedHead;
     }
 
@@ -111,6 +112,32 @@ public final class Repository {
      */
     public byte @Nullable [] openedHead() {
         return openedHead;
+    }
+
+    /** Returns the format version of the tree as this process last read it. */
+    public int formatVersion() {
+        return formatVersion;
+    }
+
+    /**
+     * Returns the format version of the tree, which another process may have upgraded. The store is asked only while
+     * the known version is not the newest.
+     */
+    public int reloadFormatVersion() {
+        byte[] value = formatVersion == StoreMeta.VERSION_NEWEST ? null : store.readRef(StoreMeta.REF);
+        if (value != null && StoreMeta.parse(value).formatVersion() == StoreMeta.VERSION_NEWEST) {
+            formatVersion = StoreMeta.VERSION_NEWEST;
+        }
+        return formatVersion;
+    }
+
+    /**
+     * Returns the repository of a side branch. It shares the store and the cache of objects with this one, but has its
+     * own schema, and none of the program's checks and observers.
+     */
+    public Repository ofSideBranch(TreeSchema schema) {
+        return new Repository(
+                store, settings.ofSideBranch(), meta, context.reader(), schema, Schemas.encode(schema), true, null);
     }
 
     /** Returns the newest commit of each branch, by name. */
@@ -205,10 +232,13 @@ public final class Repository {
                         "commit " + commit.id() + " was pruned meanwhile, and some of its objects are gone", damage);
     }
 
-    /** Returns the commits that the refs with a prefix name, by the rest of the refs' names. */
+    /** Returns the commits that the users' refs with a prefix name, by the rest of the refs' names. */
     SortedMap<String, CommitObject> named(String prefix, BiFunction<String, byte[], @Nullable BlobId> commitOf) {
         SortedMap<String, CommitObject> found = new TreeMap<>();
         store.listRefs(prefix).forEach((ref, value) -> {
+            if (SideRefs.isSide(ref)) {
+                return;
+            }
             BlobId listed = commitOf.apply(ref, value);
             CommitObject commit = PruneRetry.read(
                     "the ref " + ref,
@@ -300,7 +330,7 @@ public final class Repository {
      * @param stored returns the newest tree of the branch that is in the store
      */
     public Gate newGate(TimeLimit timeLimit, Supplier<Tree> stored) {
-        return new Gate(checks, timeLimit, storeId, contexts::linked, stored);
+        return new Gate(checks, timeLimit, meta.storeId(), contexts::linked, stored);
     }
 
     public Commits commits() {
@@ -342,7 +372,7 @@ public final class Repository {
 
     /** Creates a batch for the objects of a commit. */
     public ObjectBatch newBatch() {
-        return new ObjectBatch(compress);
+        return new ObjectBatch(meta.compress());
     }
 
     /** Returns the time in microseconds since 1970. */

@@ -219,6 +219,12 @@ public final class Schemas {
         return found != null ? found : read(next(head));
     }
 
+    /** Adds the schema of the program to the objects of a first commit, and returns its id. */
+    public BlobId collectProgram(ObjectBatch batch) {
+        stored.addTo(batch);
+        return stored.id();
+    }
+
     /** Adds a schema to the objects of a commit if this process made it; any other one is in the store already. */
     public void collect(BlobId schema, ObjectBatch batch) {
         StoredObject known = combined.get(schema);

@@ -7,6 +7,7 @@ import io.revtree.gate.Checks;
 import io.revtree.history.CommitInfo;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.refs.RefName;
+import io.revtree.refs.StoreMeta;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the checks of every commit, in order
  * @param rules where chunks end; only for a new tree
  * @param compress whether new objects are compressed; only for a new tree
+ * @param formatVersion the version of the format; only for a new tree
  */
 public record Settings(
         String author,
@@ -49,10 +51,13 @@ public record Settings(
         ObserverList observer,
         List<Check> checks,
         ChunkRules rules,
-        boolean compress) {
+        boolean compress,
+        int formatVersion) {
 
     /** Default branch. */
     public static final String BRANCH = "main";
+
+    private static final String SIDE_AUTHOR = "revtree";
 
     /** The cache gets one part in so many of the heap. */
     private static final int CACHE_PART_OF_HEAP = 4;
@@ -74,7 +79,8 @@ public record Settings(
                 ObserverList.EMPTY,
                 List.of(),
                 ChunkRules.DEFAULT,
-                false);
+                false,
+                StoreMeta.VERSION_NEWEST);
     }
 
     public Settings withAuthor(String name) {
@@ -155,6 +161,23 @@ public record Settings(
         return with(copy -> copy.compress = wanted);
     }
 
+    public Settings withFormatVersion(int version) {
+        if (version < StoreMeta.VERSION_FIRST || version > StoreMeta.VERSION_NEWEST) {
+            throw new IllegalArgumentException("the format version is " + StoreMeta.VERSION_FIRST + " or "
+                    + StoreMeta.VERSION_NEWEST + ", not " + version);
+        }
+        return with(copy -> copy.formatVersion = version);
+    }
+
+    /** Returns the settings for a side branch: of these, only the clock and the time limit of commits apply to it. */
+    Settings ofSideBranch() {
+        return standard()
+                .withAuthor(SIDE_AUTHOR)
+                .withCacheBytesMax(0)
+                .withClock(clock)
+                .withCommitTimeout(commitTimeout);
+    }
+
     /** Returns these settings after a change. */
     private Settings with(Consumer<Copy> change) {
         Copy copy = new Copy(this);
@@ -180,6 +203,7 @@ public record Settings(
         private List<Check> checks;
         private ChunkRules rules;
         private boolean compress;
+        private int formatVersion;
 
         Copy(Settings from) {
             author = from.author;
@@ -197,6 +221,7 @@ public record Settings(
             checks = from.checks;
             rules = from.rules;
             compress = from.compress;
+            formatVersion = from.formatVersion;
         }
 
         Settings settings() {
@@ -215,7 +240,8 @@ public record Settings(
                     observer,
                     checks,
                     rules,
-                    compress);
+                    compress,
+                    formatVersion);
         }
     }
 }

@@ -222,7 +222,12 @@ public final class TreeOpener {
         long now = CommitObject.micros(settings.clock().instant());
         CommitObject commit = CommitObject.write(tree.id(), schemaId, List.of(), 0, now, info, null, batch);
         return new StoreMeta(
-                TransactionId.random().toString(), rules, commit.id(), settings.branch(), settings.compress());
+                settings.formatVersion(),
+                TransactionId.random().toString(),
+                rules,
+                commit.id(),
+                settings.branch(),
+                settings.compress());
     }
 
     private static StoreMeta landed(StoreMeta meta, ObjectBatch batch) {

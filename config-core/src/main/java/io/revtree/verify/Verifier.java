@@ -15,6 +15,7 @@ import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefListing;
 import io.revtree.refs.RefName;
+import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.repository.TreeCopier;
@@ -271,7 +272,7 @@ public final class Verifier {
     }
 
     private void checkName(String ref, String prefix) {
-        if (!RefName.allowed(ref.substring(prefix.length()))) {
+        if (!SideRefs.isSide(ref) && !RefName.allowed(ref.substring(prefix.length()))) {
             var unused =
                     faults.add(null, null, "the ref " + ref + " has a name that is not allowed for branches and tags");
         }

@@ -1,0 +1,147 @@
+package io.revtree.commit;
+
+import com.google.protobuf.Message;
+import io.revtree.ContentionException;
+import io.revtree.CorruptObjectException;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.UnreadableTreeException;
+import io.revtree.history.CommitInfo;
+import io.revtree.history.CommitObject;
+import io.revtree.object.ObjectBatch;
+import io.revtree.refs.HeadRef;
+import io.revtree.refs.SideHeadRef;
+import io.revtree.refs.StoreMeta;
+import io.revtree.repository.Repository;
+import io.revtree.schema.Declarations;
+import io.revtree.schema.TreeSchema;
+import io.revtree.store.BlobId;
+import io.revtree.thread.Retries;
+import io.revtree.tree.Tree;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A branch with Revtree's own records: a tree with a schema of its own, in the store of the users' tree and hidden from
+ * them. See docs/format.md, chapter 4. Thread-safe.
+ *
+ * <p>Each call begins by reading the ref, so other processes may delete the branch and create it again at any time. Old
+ * states soon become garbage: reading a node of one may throw {@link CorruptObjectException}, and the caller then reads
+ * the branch again or does without it.
+ */
+public final class SideBranch {
+
+    /** Most commits that the branch has; the next one begins again without a parent. */
+    static final int COMMITS_MAX = 8;
+
+    private static final int TRIES_MAX = 20;
+
+    private final Repository users;
+    private final Repository repository;
+    private final String name;
+    private final Message empty;
+    private final SideHeadRef ref;
+    private final HeadReader headReader;
+
+    /**
+     * Prepares to work on a side branch, without asking the store.
+     *
+     * @param users the open tree whose store and cache of objects the branch shares
+     * @param name the name of the branch, which begins with {@code ~}
+     * @param prototype any message of the type of the branch's root; reads return messages of its classes
+     */
+    public SideBranch(Repository users, String name, Message prototype) {
+        this.users = users;
+        this.repository = users.ofSideBranch(TreeSchema.compile(prototype, Declarations.NONE));
+        this.name = name;
+        this.empty = prototype.getDefaultInstanceForType();
+        this.ref = new SideHeadRef(users.store(), HeadRef.PREFIX + name);
+        this.headReader = new HeadReader(repository, name);
+    }
+
+    /**
+     * Reads the newest state. That takes three calls of the store, or one if the commit and its root are in the cache.
+     *
+     * @return the sealed tree; null if the branch does not exist
+     * @throws UnreadableTreeException if the users' tree has format version 1
+     * @throws CorruptObjectException if the ref, the commit or the root is damaged
+     * @throws io.revtree.SchemaMismatchException if the stored schema contradicts that of the prototype
+     */
+    public @Nullable Tree read() {
+        checkFormat();
+        try {
+            return headReader.read(null).tree();
+        } catch (RevisionNotFoundException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Commits a change to the newest state. A branch that does not exist is created first, with an empty tree.
+     *
+     * @param change returns an edit of the tree that it gets, or that tree for no commit. It runs again on the newer
+     *     state after a lost race. That state may have the change already, if the answer of the store was lost and the
+     *     branch has begun again since
+     * @return the sealed tree after the commit
+     * @throws UnreadableTreeException if the users' tree has format version 1
+     * @throws CorruptObjectException if the branch is damaged
+     */
+    public Tree commit(UnaryOperator<Tree> change) {
+        checkFormat();
+        Retries tries = new Retries(TRIES_MAX);
+        while (tries.next()) {
+            byte[] value = ref.read();
+            if (value == null || !ref.isValid(value)) {
+                create(value);
+                continue;
+            }
+            try {
+                return new Branch(repository, name, value)
+                        .commit(newInfo(), head -> update(head, change.apply(head.tree())))
+                        .next()
+                        .tree();
+            } catch (RevisionNotFoundException e) {
+                byte[] now = ref.read();
+                if (now != null && ref.birth(now) == ref.birth(value)) {
+                    throw e; // the branch was not deleted, so the change has thrown this
+                }
+            }
+        }
+        throw new ContentionException("side branch " + name + " was deleted, or its creation was disturbed, "
+                + TRIES_MAX + " times in a row; try again");
+    }
+
+    /** Deletes the branch, also a damaged one; returns false if there is none. */
+    public boolean delete() {
+        return ref.delete();
+    }
+
+    private static BranchUpdate update(BranchHead head, Tree tree) {
+        return head.commit().sequence() + 1 < COMMITS_MAX
+                ? new BranchUpdate.Change(tree)
+                : new BranchUpdate.Restart(tree);
+    }
+
+    private void create(byte @Nullable [] held) {
+        ObjectBatch batch = repository.newBatch();
+        Tree tree = Tree.of(repository.context(), empty).seal();
+        tree.collectNew(null, batch);
+        BlobId schema = repository.schemas().collectProgram(batch);
+        ref.tryCreate(
+                held,
+                CommitObject.write(tree.id(), schema, List.of(), 0, repository.now(), newInfo(), null, batch),
+                batch);
+    }
+
+    private CommitInfo newInfo() {
+        return new CommitInfo(
+                CommitObject.sideTransaction(), repository.settings().author(), "");
+    }
+
+    private void checkFormat() {
+        if (users.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
+            throw new UnreadableTreeException(
+                    "side branch " + name + " needs format version 2, and the tree has version 1; run revtree upgrade");
+        }
+    }
+}
