@@ -4,10 +4,12 @@ import io.revtree.ConfigException;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.TransactionId;
+import io.revtree.object.Cached;
 import io.revtree.object.ObjectReader;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -81,6 +83,11 @@ public final class Commits {
         return new Commits(store, new ObjectReader(store, 0), source, unpublished);
     }
 
+    /** Returns the cuts as they were last read. */
+    public HistoryCuts cuts() {
+        return source.cuts();
+    }
+
     /** Reads the cuts again, which another process may have changed; returns the present ones. */
     public HistoryCuts reloadCuts() {
         return source.reload();
@@ -126,15 +133,47 @@ public final class Commits {
         return own != null ? own : reader.load(id, CommitObject.DECODER).value();
     }
 
+    /** Reads several commits with one call to the store. Returns one for each id, or null if it is missing or damaged. */
+    public List<@Nullable CommitObject> findAll(List<BlobId> ids) {
+        List<BlobId> stored = unpublished.isEmpty()
+                ? ids
+                : ids.stream().filter(id -> !unpublished.containsKey(id)).toList();
+        Iterator<@Nullable Cached<CommitObject>> loaded =
+                reader.loadAll(stored, CommitObject.DECODER).iterator();
+        List<@Nullable CommitObject> found = new ArrayList<>(ids.size());
+        for (BlobId id : ids) {
+            CommitObject own = unpublished.get(id);
+            Cached<CommitObject> held = own == null ? loaded.next() : null;
+            found.add(held == null ? own : held.value());
+        }
+        return found;
+    }
+
     /**
-     * Returns a commit and its first-parent ancestors, newest first. Each is read when the stream asks for it. Where
+     * Returns a commit and its first-parent ancestors, newest first. They are read in batches, which grow as the stream is read. Where
      * commits were pruned, the stream goes on with the nearest ancestor that is kept. It ends at the first commit of
      * the tree, or where no ancestor is kept.
      */
     public Stream<CommitObject> firstParents(CommitObject from) {
-        return Stream.<@Nullable CommitObject>iterate(
-                        from, Objects::nonNull, commit -> parent(Objects.requireNonNull(commit)))
-                .map(Objects::requireNonNull);
+        return stream(firstParents(from, 0, 1));
+    }
+
+    /**
+     * Returns the same commits for a caller that knows how far it will go.
+     *
+     * @param lowest the sequence below which commits are read one by one
+     * @param expected the number of ancestors that the first batches bring
+     */
+    public Iterator<CommitObject> firstParents(CommitObject from, long lowest, long expected) {
+        return new FirstParents(this, from, lowest, expected);
+    }
+
+    /** Returns a lazy stream of commits. */
+    public static Stream<CommitObject> stream(Iterator<CommitObject> commits) {
+        return StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(
+                        commits, Spliterator.ORDERED | Spliterator.NONNULL | Spliterator.DISTINCT),
+                false);
     }
 
     /**
@@ -176,11 +215,7 @@ public final class Commits {
      * for it.
      */
     public Stream<CommitObject> all(Collection<CommitObject> from) {
-        return StreamSupport.stream(
-                Spliterators.spliteratorUnknownSize(
-                        new CommitIterator(this, from),
-                        Spliterator.ORDERED | Spliterator.NONNULL | Spliterator.DISTINCT),
-                false);
+        return stream(new CommitIterator(this, from));
     }
 
     /**

@@ -93,6 +93,14 @@ public final class HistoryCuts {
         return byCommit.get(commit);
     }
 
+    /** Returns the cut at the commit to which the cut of this one leads along first parents; null if either has none. */
+    @Nullable
+    Cut below(BlobId commit) {
+        Cut cut = at(commit);
+        BlobId line = cut == null ? null : cut.line();
+        return line == null ? null : at(line);
+    }
+
     /** Returns the parents of a commit, or their replacements. */
     public List<BlobId> parents(CommitObject commit) {
         Cut cut = at(commit.id());
@@ -138,7 +146,7 @@ public final class HistoryCuts {
     }
 
     /** Returns whether a commit was cut whose sequence is greater than {@code low} and less than {@code high}. */
-    boolean anyBetween(long low, long high) {
+    public boolean anyBetween(long low, long high) {
         int at = Arrays.binarySearch(sequences, low + 1);
         int first = at >= 0 ? at : -at - 1;
         return first < sequences.length && sequences[first] < high;

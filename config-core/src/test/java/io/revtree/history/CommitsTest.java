@@ -10,6 +10,7 @@ import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +70,45 @@ class CommitsTest {
             assertThat(cold().ancestor(head, sequence)).isEqualTo(line.get(sequence));
             assertThat(store.calls(Call.READ_BLOBS) - before).isLessThanOrEqualTo(READS_MAX);
         }
+    }
+
+    @Test
+    void aLongWalkReadsHundredsOfCommitsWithOneCall() {
+        long before = store.calls(Call.READ_BLOBS);
+
+        List<CommitObject> walked = cold().firstParents(line.get(LENGTH - 1)).toList();
+
+        assertThat(store.calls(Call.READ_BLOBS) - before).isLessThan(LENGTH / 100);
+        Collections.reverse(line);
+        assertThat(walked).isEqualTo(line);
+    }
+
+    @Test
+    void aShortWalkReadsLittleMoreThanItTakes() {
+        ObjectReader reader = new ObjectReader(store, 1 << 20);
+        Commits commits = new Commits(store, reader, HistoryCutsSource.fixed(HistoryCuts.NONE));
+
+        assertThat(commits.firstParents(line.get(LENGTH - 1)).limit(20)).hasSize(20);
+
+        assertThat(reader.cacheMisses()).isLessThan(3 * 20);
+    }
+
+    @Test
+    void thinnedHistoryIsReadInBatchesToo() {
+        List<CommitObject> kept = new ArrayList<>();
+        List<HistoryCuts.Cut> cuts = new ArrayList<>();
+        for (int i = LENGTH - 1; i >= 0; i -= 20) {
+            kept.add(line.get(i));
+            cuts.add(new HistoryCuts.Cut(
+                    line.get(i).id(), i, i < 20 ? null : line.get(i - 20).id(), List.of(), false));
+        }
+        long before = store.calls(Call.READ_BLOBS);
+
+        List<CommitObject> walked =
+                cold().by(new HistoryCuts(cuts)).firstParents(kept.get(0)).toList();
+
+        assertThat(walked).isEqualTo(kept);
+        assertThat(store.calls(Call.READ_BLOBS) - before).isLessThan(10);
     }
 
     @Test
