@@ -370,7 +370,29 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the tagged commits by the names of the tags
      */
     public SortedMap<String, Commit> tags() {
-        return tagRefs().all();
+        return tags("", Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the first tags whose names begin with a prefix. Only their commits are read.
+     *
+     * @param prefix the beginning of the names; empty for all
+     * @param limit the most tags to return, at least 1
+     * @return the tagged commits by the names of the tags
+     * @throws IllegalArgumentException if the limit is less than 1
+     */
+    public SortedMap<String, Commit> tags(String prefix, int limit) {
+        return CommitObject.commits(repository().tagNames().list(prefix, limit));
+    }
+
+    /**
+     * Returns the commit of one tag, without listing the others.
+     *
+     * @param name the name of the tag
+     * @return the tagged commit; null if there is no such tag
+     */
+    public @Nullable Commit findTag(String name) {
+        return repository().tagNames().find(name);
     }
 
     /**
@@ -436,7 +458,29 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the newest commits of the branches by the branches' names
      */
     public SortedMap<String, Commit> branches() {
-        return CommitObject.commits(repository().branches());
+        return branches("", Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the first branches whose names begin with a prefix. Only their commits are read.
+     *
+     * @param prefix the beginning of the names; empty for all
+     * @param limit the most branches to return, at least 1
+     * @return the newest commits of the branches by the branches' names
+     * @throws IllegalArgumentException if the limit is less than 1
+     */
+    public SortedMap<String, Commit> branches(String prefix, int limit) {
+        return CommitObject.commits(repository().branchNames().list(prefix, limit));
+    }
+
+    /**
+     * Returns the newest commit of one branch, without listing the others.
+     *
+     * @param name the name of the branch
+     * @return its newest commit in the store; null if there is no such branch
+     */
+    public @Nullable Commit findBranch(String name) {
+        return repository().branchNames().find(name);
     }
 
     /**

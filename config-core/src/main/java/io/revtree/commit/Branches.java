@@ -10,8 +10,10 @@ import io.revtree.refs.RefName;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class Branches {
+
+    private static final int NAMES_SHOWN_MAX = 10;
 
     private final Repository repository;
     private final ConcurrentMap<String, Branch> open = new ConcurrentHashMap<>();
@@ -79,7 +83,10 @@ public final class Branches {
     }
 
     private String names() {
-        return String.join(", ", repository.branches().keySet());
+        Set<String> names =
+                repository.branchNames().list("", NAMES_SHOWN_MAX + 1).keySet();
+        return names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_SHOWN_MAX ? " and others" : "");
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -49,6 +50,8 @@ public final class Commits {
             .thenComparingLong(CommitObject::sequence)
             .reversed()
             .thenComparing(CommitObject::id);
+
+    private static final int COMMITS_AT_ONCE = 1_000;
 
     private final KvStore store;
     private final ObjectReader reader;
@@ -306,7 +309,8 @@ public final class Commits {
      * line.
      */
     private @Nullable CommitObject back(CommitObject at, long sequence) {
-        CommitObject far = skipPointer(at, sequence);
+        BlobId overCuts = source.cuts().lastInRow(at.id(), sequence);
+        CommitObject far = overCuts == null ? skipPointer(at, sequence) : find(overCuts);
         return far == null ? parent(at) : far;
     }
 
@@ -355,6 +359,20 @@ public final class Commits {
             }
         }
         return null;
+    }
+
+    /**
+     * Returns commits by their ids, with one call to the store for each {@value #COMMITS_AT_ONCE}. Missing and damaged
+     * ones are left out; {@link #read} tells what is wrong with them.
+     */
+    public Map<BlobId, CommitObject> findById(Collection<BlobId> ids) {
+        List<BlobId> all = List.copyOf(ids);
+        Map<BlobId, CommitObject> found = new HashMap<>();
+        for (int from = 0; from < all.size(); from += COMMITS_AT_ONCE) {
+            List<BlobId> batch = all.subList(from, Math.min(all.size(), from + COMMITS_AT_ONCE));
+            findAll(batch).stream().filter(Objects::nonNull).forEach(commit -> found.put(commit.id(), commit));
+        }
+        return found;
     }
 
     /** Returns the commit with an id; null if it is not in the store. */

@@ -107,6 +107,24 @@ public final class HistoryCuts {
         return cut == null ? commit.parents() : cut.parents();
     }
 
+    /**
+     * Follows the first parents of a commit for as long as they are cuts too, as are the tagged commits of a pruned
+     * history. No commit is read for that.
+     *
+     * @param sequence the lowest sequence to go to
+     * @return the last of these ancestors; null if there is none
+     */
+    @Nullable
+    BlobId lastInRow(BlobId commit, long sequence) {
+        BlobId last = null;
+        for (Cut cut = at(commit); cut != null; ) {
+            Cut next = cut.line == null ? null : at(cut.line);
+            cut = next != null && next.sequence >= sequence && next.sequence < cut.sequence ? next : null;
+            last = cut == null ? last : cut.commit;
+        }
+        return last;
+    }
+
     /** Returns the cuts with {@link Cut#broughtBack}. */
     public List<Cut> broughtBack() {
         return byCommit.values().stream().filter(Cut::broughtBack).toList();

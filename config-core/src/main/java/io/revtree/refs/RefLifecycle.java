@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>The ref is written as pending. From now on, every collection that lists refs keeps the commit. Readers still
  *       see what the ref named before.
- *   <li>After that, the refs are read: one that is not pending has to lead to the commit. Then no collection that
+ *   <li>After that, {@link ProofSearch} reads a valid ref that leads to the commit. Then no collection that
  *       listed refs before step 1 deletes the commit either. If there is no such ref, the commit was pruned, and the
  *       new ref goes back to what it was.
  *   <li>If the ref {@code shallow}, read between steps 1 and 2, announces a prune, it is moved. That prune may have
@@ -52,6 +52,7 @@ public final class RefLifecycle {
     private final KvStore store;
     private final Commits commits;
     private final HistoryCutsRef cutsRef;
+    private final ProofSearch proofs;
     private final RefWriter writer;
     private final ListingMarker marker;
     private final LongSupplier clock;
@@ -59,15 +60,22 @@ public final class RefLifecycle {
     /**
      * Works on the refs of a store.
      *
+     * @param ownBranch the branch that this process works on
      * @param clock supplies the time in microseconds since 1970
      */
-    public RefLifecycle(KvStore store, Commits commits, HistoryCutsRef cutsRef, LongSupplier clock) {
+    public RefLifecycle(KvStore store, Commits commits, HistoryCutsRef cutsRef, String ownBranch, LongSupplier clock) {
         this.store = store;
         this.commits = commits;
         this.cutsRef = cutsRef;
+        this.proofs = new ProofSearch(store, commits, cutsRef, ownBranch);
         this.writer = new RefWriter(store);
         this.marker = new ListingMarker(store);
         this.clock = clock;
+    }
+
+    /** Notes the revision by which a commit was found, which makes a later ref to the commit cheap. */
+    public void noteOrigin(CommitObject commit, String revision) {
+        proofs.noteOrigin(commit, revision);
     }
 
     /** Commit that is kept for a limited time, or until it is released. */
@@ -116,7 +124,7 @@ public final class RefLifecycle {
      * @throws PrunedRevisionException if the commit is not kept now, or only by the grace of a prune
      */
     public void checkKept(CommitObject commit) {
-        Reachability how = cutsRef.reach(commits, commit, "").how();
+        Reachability how = proofs.reach(commit, "").how();
         if (how != Reachability.KEPT) {
             throw how == Reachability.DROPPED ? dropped(commit) : pruned(commit);
         }
@@ -254,7 +262,7 @@ public final class RefLifecycle {
     private void admit(CommitObject commit, boolean bringBack) {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
-            HistoryCutsRef.Reach reach = cutsRef.reach(commits, commit, "");
+            HistoryCutsRef.Reach reach = proofs.reach(commit, "");
             byte[] cuts = reach.cuts();
             boolean admitted = switch (reach.how()) {
                 case KEPT -> !HistoryCutsRef.isAnnounced(cuts) || cutsRef.interrupt(cuts);
@@ -307,7 +315,8 @@ public final class RefLifecycle {
         throw new ContentionException("the ref " + ref + " was moved by others " + TRIES_MAX + " times in a row");
     }
 
-    private static @Nullable BlobId named(String ref, byte[] held) {
+    /** Returns the commit that the value of a branch or a tag names; null if a new ref is still pending. */
+    static @Nullable BlobId named(String ref, byte[] held) {
         if (ref.startsWith(TagRef.PREFIX)) {
             return TagRef.parse(ref, held).commit();
         }
@@ -347,9 +356,7 @@ public final class RefLifecycle {
     /** Deletes the expiring ref of a commit if the commit is kept without it. */
     private void removeIfKept(@Nullable BlobId previous, @Nullable String expiring) {
         CommitObject commit = previous == null || expiring == null ? null : commits.find(previous);
-        if (commit != null
-                && expiring != null
-                && cutsRef.reach(commits, commit, expiring).how() == Reachability.KEPT) {
+        if (commit != null && expiring != null && proofs.reach(commit, expiring).how() == Reachability.KEPT) {
             release(expiring);
         }
     }

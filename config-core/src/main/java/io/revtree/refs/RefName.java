@@ -40,6 +40,11 @@ public final class RefName {
         return problem(name) == null;
     }
 
+    /** Returns whether the name of a branch or a tag may begin with a text. */
+    static boolean mayBeginWith(String prefix) {
+        return prefix.isEmpty() || looksLikeId(prefix) || allowed(prefix);
+    }
+
     /** Returns whether a name may be a commit id or its first digits. */
     static boolean looksLikeId(String name) {
         return ID.matcher(name).matches();

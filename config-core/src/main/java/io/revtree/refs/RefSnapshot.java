@@ -226,9 +226,13 @@ public final class RefSnapshot {
     }
 
     private static boolean leadsTo(Commits history, Set<BlobId> from, CommitObject sought) {
+        if (from.contains(sought.id())) {
+            return true;
+        }
+        Map<BlobId, CommitObject> known = history.findById(from);
         List<CommitObject> begin = new ArrayList<>();
         for (BlobId id : from) {
-            CommitObject commit = history.read(id);
+            CommitObject commit = known.computeIfAbsent(id, history::read);
             if (history.isFirstParentAncestor(sought, commit)) {
                 return true;
             }

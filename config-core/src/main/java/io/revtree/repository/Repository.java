@@ -9,7 +9,6 @@ import io.revtree.gate.Checks;
 import io.revtree.gate.Gate;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
-import io.revtree.history.PruneRetry;
 import io.revtree.hooks.TimeLimit;
 import io.revtree.object.Envelope;
 import io.revtree.object.ObjectBatch;
@@ -18,10 +17,11 @@ import io.revtree.object.StoredObject;
 import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
+import io.revtree.refs.NamedCommits;
 import io.revtree.refs.RefLifecycle;
 import io.revtree.refs.RevisionParser;
-import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
+import io.revtree.refs.TagRef;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -29,12 +29,12 @@ import io.revtree.store.StoreLimits;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +88,7 @@ public final class Repository {
         this.contexts = new TreeContexts(schemas, context);
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
-        this.refs = new RefLifecycle(store, commits, cutsRef, this::now);
+        this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
         this.checks = settings.allChecks();
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
@@ -142,10 +142,17 @@ public final class Repository {
 
     /** Returns the newest commit of each branch, by name. */
     public SortedMap<String, CommitObject> branches() {
-        return named(HeadRef.PREFIX, (ref, value) -> {
-            HeadRef head = HeadRef.parse(ref, value);
-            return head.isPending() ? null : head.commit();
-        });
+        return branchNames().list("", Integer.MAX_VALUE);
+    }
+
+    /** Returns the reader of the branches' newest commits. */
+    public NamedCommits branchNames() {
+        return new NamedCommits(store, commits, refs, HeadRef.PREFIX);
+    }
+
+    /** Returns the reader of the tagged commits. */
+    public NamedCommits tagNames() {
+        return new NamedCommits(store, commits, refs, TagRef.PREFIX);
     }
 
     /**
@@ -155,11 +162,15 @@ public final class Repository {
     public List<DeletedBranch> deletedBranches() {
         SortedMap<String, CommitObject> heads = branches();
         Map<String, DeletedBranch> deleted = new LinkedHashMap<>();
-        new TreeMap<>(store.listRefs(ExpiringRef.PREFIX)).descendingMap().forEach((ref, value) -> {
-            ExpiringRef expiring = ExpiringRef.parse(ref, value);
-            String name = expiring.branch();
-            CommitObject old =
-                    name.isEmpty() ? null : commits.find(expiring.commits().get(0));
+        SortedMap<String, ExpiringRef> graces = new TreeMap<>(Comparator.reverseOrder());
+        store.listRefs(ExpiringRef.PREFIX).forEach((ref, value) -> graces.put(ref, ExpiringRef.parse(ref, value)));
+        graces.values().removeIf(grace -> grace.branch().isEmpty());
+        Map<BlobId, CommitObject> known = commits.findById(
+                graces.values().stream().map(grace -> grace.commits().get(0)).toList());
+        graces.forEach((ref, grace) -> {
+            String name = grace.branch();
+            BlobId id = grace.commits().get(0);
+            CommitObject old = known.containsKey(id) ? known.get(id) : commits.find(id);
             CommitObject now = heads.get(name);
             if (old != null && (now == null || !commits.descendsFrom(now, old))) {
                 deleted.putIfAbsent(
@@ -232,29 +243,6 @@ public final class Repository {
                         "commit " + commit.id() + " was pruned meanwhile, and some of its objects are gone", damage);
     }
 
-    /** Returns the commits that the users' refs with a prefix name, by the rest of the refs' names. */
-    SortedMap<String, CommitObject> named(String prefix, BiFunction<String, byte[], @Nullable BlobId> commitOf) {
-        SortedMap<String, CommitObject> found = new TreeMap<>();
-        store.listRefs(prefix).forEach((ref, value) -> {
-            if (SideRefs.isSide(ref)) {
-                return;
-            }
-            BlobId listed = commitOf.apply(ref, value);
-            CommitObject commit = PruneRetry.read(
-                    "the ref " + ref,
-                    listed,
-                    () -> {
-                        byte[] now = store.readRef(ref);
-                        return now == null ? null : commitOf.apply(ref, now);
-                    },
-                    id -> id == null ? null : commits.read(id));
-            if (commit != null) {
-                found.put(ref.substring(prefix.length()), commit);
-            }
-        });
-        return found;
-    }
-
     /**
      * Returns the tree of a commit. Its nodes are read when they are needed.
      *
@@ -294,7 +282,9 @@ public final class Repository {
      * @throws RevisionNotFoundException if there is none
      */
     public CommitObject find(String revision) {
-        return new RevisionParser(store, commits).find(revision);
+        CommitObject commit = new RevisionParser(store, commits).find(revision);
+        refs.noteOrigin(commit, revision);
+        return commit;
     }
 
     /** Returns whether a revision stands for a commit. */

@@ -11,7 +11,6 @@ import io.revtree.refs.TagRef;
 import io.revtree.store.BlobId;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The tags of an open tree. Thread-safe. */
@@ -21,12 +20,6 @@ public final class Tags {
 
     public Tags(Repository repository) {
         this.repository = repository;
-    }
-
-    /** Returns the commit of each tag, by name. */
-    public SortedMap<String, Commit> all() {
-        return CommitObject.commits(repository.named(
-                TagRef.PREFIX, (ref, value) -> TagRef.parse(ref, value).commit()));
     }
 
     /**
