@@ -50,6 +50,7 @@ public final class Branch {
     private final String name;
     private final String ref;
     private final HeadReader headReader;
+    private final SharedRead sharedRead = new SharedRead(this::readHead, SharedRead.PATIENCE_NANOS);
     private final Drafter drafter;
     private final GroupCommit groupCommit;
     private final Publisher publisher;
@@ -110,19 +111,22 @@ public final class Branch {
     }
 
     /**
-     * Reads the head from the store.
+     * Reads the head from the store. Concurrent callers share a read, but never one that began before their call.
      *
      * @return the newest known head, which may be newer than the one that was read
      * @throws RevisionNotFoundException if the branch was deleted
      */
     public BranchHead refresh() {
+        sharedRead.run();
+        return head();
+    }
+
+    private void readHead() {
         long version = groupCommit.headVersion();
         BranchHead known = head();
-        BranchHead newest = groupCommit.adopt(headReader.read(known), version);
-        if (newest != known) {
+        if (groupCommit.adopt(headReader.readKnowing(groupCommit::headWith), version) != known) {
             notifyMoved();
         }
-        return newest;
     }
 
     /**

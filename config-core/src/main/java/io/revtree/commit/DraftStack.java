@@ -5,6 +5,7 @@ import io.revtree.store.BlobId;
 import io.revtree.store.StoreLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,14 @@ final class DraftStack {
     /** Returns the newest head that is known to be in the store. */
     BranchHead head() {
         return head;
+    }
+
+    /** Returns a head as {@link GroupCommit#headWith} describes. */
+    BranchHead headWith(byte[] value) {
+        List<PendingCommit> batch = publishing;
+        BranchHead target =
+                batch == null ? head : batch.get(batch.size() - 1).draft().next();
+        return Arrays.equals(target.value(), value) ? target : head;
     }
 
     /** Returns the base of the next draft. */

@@ -68,6 +68,16 @@ final class GroupCommit {
         return drafts.head();
     }
 
+    /**
+     * Returns the head that the batch being published leads to, if it has this value of the ref; otherwise the newest known
+     * head. A read can see a batch before its leader does, and need not load from the store what is in memory.
+     */
+    BranchHead headWith(byte[] value) {
+        synchronized (lock) {
+            return drafts.headWith(value);
+        }
+    }
+
     /** Returns how many times the head was set. Ask before reading a head for {@link #adopt}. */
     long headVersion() {
         synchronized (lock) {

@@ -7,6 +7,7 @@ import io.revtree.history.SkipChain;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
 import java.util.Arrays;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the head of one branch from the store. Thread-safe. */
@@ -30,6 +31,16 @@ final class HeadReader {
      */
     BranchHead read(@Nullable BranchHead known) {
         return read(value(), known);
+    }
+
+    /**
+     * Does the same with a head that is chosen once the ref has been read.
+     *
+     * @param known returns the head of this process that is most likely to have a value of the ref
+     */
+    BranchHead readKnowing(Function<byte[], BranchHead> known) {
+        byte[] value = value();
+        return read(value, known.apply(value));
     }
 
     /** Does the same, beginning with a value that the ref had a moment ago. */

@@ -103,6 +103,24 @@ class BranchTest {
     }
 
     @Test
+    void aRefreshThatSeesAPublishBeforeItsLeaderLoadsNothing() {
+        List<BranchHead> seen = new ArrayList<>();
+        Branch[] branch = new Branch[1];
+        KvStore slowToAnswer = new ForwardingStore(store) {
+            @Override
+            public boolean publish(
+                    Map<BlobId, byte[]> blobs, String ref, byte @Nullable [] expected, byte @Nullable [] next) {
+                boolean landed = super.publish(blobs, ref, expected, next);
+                seen.add(branch[0].refresh());
+                return landed;
+            }
+        };
+        branch[0] = new Branches(open(slowToAnswer, Settings.standard())).open("main");
+        Draft draft = branch[0].commit(info(), head -> add(head, "a"));
+        assertThat(seen).containsExactly(draft.next());
+    }
+
+    @Test
     void aRefreshReadsTheRefOnceEvenWhileThisProcessCommits() {
         long reads = store.calls(Call.READ_REF);
         for (int i = 1; i <= 50; i++) {
