@@ -1,13 +1,14 @@
 package io.revtree;
 
+import io.revtree.tree.Tree;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The effect that a submitted change had on its branch. Later commits of others have no part in it. Immutable.
- *
- * @param kind how the branch moved
- * @param commit the head of the branch after the change
- * @param previous the head on which the change landed; the id of {@code commit} if nothing changed
+ * The effect that a submitted change had on its branch. Later commits of others have no part in it.
+ * {@link ConfigRoot#diff(CommitOutcome)} returns its changes. Immutable.
  */
-public record CommitOutcome(Kind kind, Commit commit, CommitId previous) {
+public final class CommitOutcome {
 
     /** The way in which a branch moved. */
     public enum Kind {
@@ -20,5 +21,85 @@ public record CommitOutcome(Kind kind, Commit commit, CommitId previous) {
 
         /** The branch had the change already, and did not move. */
         UNCHANGED
+    }
+
+    /** The trees before and after a commit, as the process that made it has them in memory. */
+    record Trees(Tree before, Tree after) {}
+
+    private final Kind kind;
+    private final Commit commit;
+    private final CommitId previous;
+    private final @Nullable Trees trees;
+
+    /**
+     * Creates an outcome.
+     *
+     * @param kind how the branch moved
+     * @param commit the head of the branch after the change
+     * @param previous the head on which the change landed; the id of {@code commit} if nothing changed
+     */
+    public CommitOutcome(Kind kind, Commit commit, CommitId previous) {
+        this(kind, commit, previous, null);
+    }
+
+    private CommitOutcome(Kind kind, Commit commit, CommitId previous, @Nullable Trees trees) {
+        this.kind = kind;
+        this.commit = commit;
+        this.previous = previous;
+        this.trees = trees;
+    }
+
+    /**
+     * Returns how the branch moved.
+     *
+     * @return the kind of the move
+     */
+    public Kind kind() {
+        return kind;
+    }
+
+    /**
+     * Returns the head of the branch after the change.
+     *
+     * @return the commit
+     */
+    public Commit commit() {
+        return commit;
+    }
+
+    /**
+     * Returns the head on which the change landed.
+     *
+     * @return its id; that of {@link #commit} if nothing changed
+     */
+    public CommitId previous() {
+        return previous;
+    }
+
+    CommitOutcome between(Tree before, Tree after) {
+        return new CommitOutcome(kind, commit, previous, new Trees(before, after));
+    }
+
+    @Nullable
+    Trees trees() {
+        return trees;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof CommitOutcome other
+                && kind == other.kind
+                && commit.equals(other.commit)
+                && previous.equals(other.previous);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(kind, commit, previous);
+    }
+
+    @Override
+    public String toString() {
+        return kind + " from " + previous + " to " + commit.id();
     }
 }

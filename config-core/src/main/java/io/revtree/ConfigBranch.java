@@ -235,6 +235,10 @@ public class ConfigBranch extends TreeEditor {
      * {@link #transact}, and {@link PreparedCommit#preview} runs them once, on the newest state in the store. Neither
      * can be called in a before hook.
      *
+     * <p>On a branch without hooks, a few edits that conflict with a concurrent commit run again at once, on the state
+     * that this commit will leave. Other commits wait meanwhile, for at most the time of a hook. So many threads can
+     * change one value and still share their writes to the store.
+     *
      * @param edits reads and edits the transaction, and does not commit it; may be called several times
      * @return the edits, which have not run yet
      */

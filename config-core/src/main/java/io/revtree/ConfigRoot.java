@@ -299,6 +299,22 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Returns the differences that a submitted change made to its branch. Those of edits are found in memory right after
+     * their commit, whereas {@link #diff(String, String)} reads both revisions from the store.
+     *
+     * @param outcome the result of {@link PreparedCommit#submit} on a branch of this root
+     * @return the differences from the head before the change to the head after it
+     * @throws PrunedRevisionException if one of the two commits is needed from the store, and was pruned
+     */
+    public ConfigDiff diff(CommitOutcome outcome) {
+        repository().checkOpen();
+        CommitOutcome.Trees trees = outcome.trees();
+        return trees == null
+                ? diff(outcome.previous().toString(), outcome.commit().id().toString())
+                : new ConfigDiff(trees.before(), trees.after());
+    }
+
+    /**
      * Returns the schema that belongs to a message of this tree, such as one of an event or a conflict. It has the types
      * that an Any in the message can hold. A root that was opened without a schema reads each commit by the schema that
      * is stored with it, so its messages can belong to several schemas. This method also works after the root

@@ -5,6 +5,7 @@ import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
 import io.revtree.commit.BranchUpdate;
 import io.revtree.commit.CommitAttempt;
+import io.revtree.commit.Draft;
 import io.revtree.commit.HookedAttempt;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
@@ -20,6 +21,7 @@ import io.revtree.tree.TreeDiff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -64,6 +66,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** True if this transaction belongs to a preview, and must not be committed. */
     private boolean forPreview;
+
+    /** Makes the edits anew on a head that they conflict with, or returns null; null if a conflict is final. */
+    private @Nullable Function<BranchHead, @Nullable Tree> repetition;
 
     /** The effect of the commit; null without one. */
     private @Nullable CommitOutcome outcome;
@@ -110,14 +115,17 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** Creates a transaction whose paths are relative to {@code place}. */
     ConfigTransaction(Repository repository, Branch branch, Base base, ConfigPath place, CommitOptions options) {
-        this(
-                repository,
-                branch,
-                base,
-                place,
-                new Worktree(branch.hooks(), TransactionId.random(), base.tree()),
-                false,
-                options.isStrict());
+        this(repository, branch, base, place, options, TransactionId.random());
+    }
+
+    private ConfigTransaction(
+            Repository repository,
+            Branch branch,
+            Base base,
+            ConfigPath place,
+            CommitOptions options,
+            TransactionId id) {
+        this(repository, branch, base, place, new Worktree(branch.hooks(), id, base.tree()), false, options.isStrict());
         this.author = options.authorOr(author);
         this.message = options.message();
         this.expectedChange = options.expected();
@@ -406,11 +414,20 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         repository.checkOpen();
         // A few edits are sealed later, on the head that they are committed to: if it has moved, sealing them here is
         // wasted.
-        Tree made = edited.isLight() && branch.hooks().isIdle() ? edited : edited.seal();
+        boolean isQuick = edited.isLight() && branch.hooks().isIdle();
+        Tree made = isQuick ? edited : edited.seal();
         CommitAttempt attempt = new CommitAttempt() {
             @Override
             public BranchUpdate onto(BranchHead head) {
-                return new BranchUpdate.Change(repository.reading(began.commit(), () -> merged(head, began, made)));
+                try {
+                    return new BranchUpdate.Change(repository.reading(began.commit(), () -> merged(head, began, made)));
+                } catch (MergeConflictException conflict) {
+                    Tree repeated = isQuick && repetition != null ? repetition.apply(head) : null;
+                    if (repeated == null) {
+                        throw conflict;
+                    }
+                    return new BranchUpdate.Change(repeated);
+                }
             }
 
             @Override
@@ -418,8 +435,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 return began.commit();
             }
         };
-        outcome = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.seal()))
-                .outcome();
+        Draft landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.seal()));
+        outcome = landed.outcome().between(landed.base().tree(), landed.next().tree());
         return outcome;
     }
 
@@ -431,6 +448,25 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     ConfigTransaction forPreview() {
         forPreview = true;
         return this;
+    }
+
+    /**
+     * Lets a few edits run again within the commit, on a head that they conflict with. That head may be the draft of
+     * another thread, so concurrent edits of one value share a write instead of losing to each other.
+     *
+     * @param edits the edits that this transaction has made
+     * @param options those that this transaction began with
+     */
+    void repeatOnConflict(Consumer<ConfigTransaction> edits, CommitOptions options) {
+        repetition = head -> {
+            try (ConfigTransaction again =
+                    new ConfigTransaction(repository, branch, Base.of(head), place, options, id()).forPreview()) {
+                boolean isInTime = branch.limited(repository.settings().hookTimeout(), () -> edits.accept(again));
+                return isInTime && !again.lacksContent && again.info().equals(info()) ? again.tree() : null;
+            } catch (RuntimeException e) {
+                return null; // the head may never land, so only a try on a head in the store can refuse the edits
+            }
+        };
     }
 
     /** Returns the effect of this transaction, which has ended. A cancelled one leaves the known head as it is. */

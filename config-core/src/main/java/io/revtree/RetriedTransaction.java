@@ -51,6 +51,7 @@ final class RetriedTransaction {
             public CommitOutcome submit() {
                 return retry(transaction -> {
                             edits.accept(transaction);
+                            transaction.repeatOnConflict(edits, options);
                             return transaction;
                         })
                         .outcome();

@@ -130,6 +130,26 @@ class GroupCommitTest {
     }
 
     @Test
+    void preparedEditsOfOneValueGoOutTogether() throws Exception {
+        add("a");
+        long before = store.calls(Call.PUBLISH);
+        Running<Commit> first = hold("first");
+        List<Running<Commit>> others = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            String digit = String.valueOf(i);
+            PreparedCommit append = root.prepare(tx -> Sample.set(tx, "a", Sample.version(tx, "a") + digit));
+            others.add(startWaiting(() -> append.submit().commit()));
+        }
+        release.countDown();
+        first.result();
+        for (Running<Commit> other : others) {
+            other.result();
+        }
+        assertThat(Sample.version(root, "a")).isEqualTo("01234");
+        assertThat(store.calls(Call.PUBLISH) - before).isEqualTo(2);
+    }
+
+    @Test
     void commitsThatWaitForAPublishGoOutTogether() throws Exception {
         long before = store.calls(Call.PUBLISH);
         Running<Commit> first = hold("first");

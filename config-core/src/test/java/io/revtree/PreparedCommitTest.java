@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.store.tck.FaultyStore.Call;
 import io.revtree.store.tck.FaultyStore.Fault;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,44 @@ class PreparedCommitTest extends HookedRoots {
         assertThat(outcome)
                 .isEqualTo(new CommitOutcome(
                         COMMITTED, root.head().commit(), other.head().commit().id()));
+    }
+
+    @Test
+    void theChangesOfAnOutcomeAreItsOwnAndNeedNoStore() {
+        store.before(Call.PUBLISH, 1, () -> Sample.set(other, "2", "faster"));
+        CommitOutcome outcome = setting("new").submit();
+        Sample.set(root, "3", "later");
+        long calls = store.calls();
+        assertThat(root.diff(outcome).changes()).extracting(ConfigChange::path).containsExactly("/adapters/1");
+        assertThat(store.calls()).isEqualTo(calls);
+    }
+
+    @Test
+    void editsThatRunAgainAfterAConflictKeepTheIdOfTheirTransaction() {
+        store.before(Call.PUBLISH, 1, () -> Sample.set(other, "1", "faster"));
+        List<TransactionId> ids = new ArrayList<>();
+        root.prepare(tx -> {
+                    ids.add(tx.id());
+                    Sample.set(tx, "1", "new");
+                })
+                .submit();
+        assertThat(ids).hasSize(2).allMatch(root::landed);
+    }
+
+    @Test
+    void editsThatRunAgainAfterAConflictGiveTheCommitItsMessage() {
+        store.before(Call.PUBLISH, 1, () -> Sample.set(other, "1", "faster"));
+        PreparedCommit edits = root.prepare(tx -> Sample.set(tx.message("after " + version(tx, "1")), "1", "new"));
+        assertThat(edits.submit().commit().message()).isEqualTo("after faster");
+    }
+
+    @Test
+    void editsThatRunAgainAfterAConflictStillRequireTheirContent() {
+        RevisionId read = root.head().revision("/adapters/1", 0);
+        store.before(Call.PUBLISH, 1, () -> Sample.set(other, "1", "faster"));
+        PreparedCommit edits = root.prepare(tx -> Sample.set(tx.require("/adapters/1", 0, read), "1", "new"));
+        assertThatThrownBy(edits::submit).isInstanceOf(MergeConflictException.class);
+        assertThat(version(root, "1")).isEqualTo("faster");
     }
 
     @Test

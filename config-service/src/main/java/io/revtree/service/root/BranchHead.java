@@ -128,13 +128,13 @@ final class BranchHead extends SnapshotState implements TreeHead {
 
     /** Returns the changes of a landed commit; none if they are unreadable, so that it does not appear to fail. */
     private FirstChanges landedChanges(CommitOutcome outcome, int max) {
-        String id = outcome.commit().id().toString();
         try {
-            return max == 0
-                    ? FirstChanges.NONE
-                    : first(root.diff(outcome.previous().toString(), id), max);
+            return max == 0 ? FirstChanges.NONE : first(root.diff(outcome), max);
         } catch (ConfigException | StoreException e) {
-            LOG.warn("commit {} has landed, but its changes cannot be read: {}", id, e.getMessage());
+            LOG.warn(
+                    "commit {} has landed, but its changes cannot be read: {}",
+                    outcome.commit().id(),
+                    e.getMessage());
             return FirstChanges.NONE;
         }
     }
