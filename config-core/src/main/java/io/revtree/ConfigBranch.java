@@ -334,6 +334,18 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
+     * Returns the commits of {@link #log()} that a query selects by path, author and time. A merge has its own author and
+     * time, not those of the commits that it brought.
+     *
+     * @param query the path, authors and period
+     * @return the commits; close the stream if it is not read to the end
+     * @throws NodeNotFoundException if the schema does not know the path
+     */
+    public Stream<Commit> log(LogQuery query) {
+        return head().log(query);
+    }
+
+    /**
      * Returns the changes of the nodes that match a pattern, newest first: the changes that
      * {@link #watch(String, ConfigListener)} would have reported, in reverse. The stream is lazy, and reads each commit
      * of {@link #log()}.

@@ -4,11 +4,12 @@ import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.repository.Blame;
-import io.revtree.repository.PathLog;
+import io.revtree.repository.LogSearch;
 import io.revtree.repository.Repository;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -141,7 +142,40 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public Stream<Commit> log(String path) {
-        return new PathLog(upToDate(), absolute(path)).of(commit, tree).map(CommitObject::commit);
+        return log(LogQuery.ALL.withPath(Objects.requireNonNull(path, "path")));
+    }
+
+    /**
+     * Returns the commits of {@link #log()} that a query selects. The stream is lazy, and skips pruned commits.
+     *
+     * @param query the path, authors and period
+     * @return the commits; close the stream if it is not read to the end
+     * @throws NodeNotFoundException if the schema does not know the path
+     */
+    public Stream<Commit> log(LogQuery query) {
+        return search(query).all();
+    }
+
+    /**
+     * Returns the first commits of {@link #log(LogQuery)}. A search by author or time does a limited amount of work for one
+     * page, which suits a server.
+     *
+     * @param query the path, authors and period
+     * @param limit greatest number of commits on the page, at least 1
+     * @return the page
+     * @throws NodeNotFoundException if the schema does not know the path
+     * @throws IllegalArgumentException if the limit is less than 1
+     */
+    public LogPage log(LogQuery query, int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("a page holds at least 1 commit, not " + limit);
+        }
+        return search(query).page(limit);
+    }
+
+    private LogSearch search(LogQuery query) {
+        String path = query.path();
+        return new LogSearch(upToDate(), query, path == null ? null : absolute(path), commit, tree);
     }
 
     /**

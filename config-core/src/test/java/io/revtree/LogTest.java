@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,61 @@ class LogTest {
 
     private static Voltha version(String version) {
         return Voltha.newBuilder().setInstanceId("1").setVersion(version).build();
+    }
+
+    @Test
+    void aQuerySelectsWhatAFilterOfTheWholeLogSelectsAlsoInPagesAndAfterAPrune() {
+        Random random = new Random(7);
+        Instant start = clock.now;
+        List<String> authors = List.of("Ann", "joanna", "ben");
+        for (int i = 0; i < 200; i++) {
+            clock.now = clock.now.plusSeconds(random.nextInt(4) - 1);
+            try (ConfigTransaction edit = root.begin()) {
+                Sample.set(edit, String.valueOf(random.nextInt(3)), "v" + i);
+                edit.author(authors.get(random.nextInt(3)));
+                edit.commit();
+            }
+            if (i % 60 == 30) {
+                root.tag("t" + i, "main");
+            }
+        }
+        Map<String, List<String>> selected = Map.of(
+                "",
+                authors,
+                "ANN",
+                List.of("Ann", "joanna"),
+                "^ann$",
+                List.of("Ann"),
+                "^j",
+                List.of("joanna"),
+                "n$",
+                List.of("Ann", "ben"));
+        for (int round = 0; round < 200; round++) {
+            if (round == 100) {
+                root.prune(Retention.lastCommits(40).grace(Duration.ZERO));
+                root.collectGarbage();
+            }
+            String path = random.nextBoolean() ? null : "/adapters/1";
+            String author = List.of("", "ANN", "^ann$", "^j", "n$").get(random.nextInt(5));
+            Instant since = start.plusSeconds(random.nextInt(130) - 20).plusNanos(random.nextInt(2));
+            Instant until = since.plusSeconds(random.nextInt(80) - 5).minusNanos(random.nextInt(3));
+            LogQuery query = new LogQuery(path, List.of(author), since, until);
+
+            List<Commit> expected = (path == null ? root.log() : root.log(path))
+                    .filter(commit -> author.isEmpty()
+                            || selected.getOrDefault(author, List.of()).contains(commit.author()))
+                    .filter(commit ->
+                            !commit.time().isBefore(since) && !commit.time().isAfter(until))
+                    .toList();
+            assertThat(root.log(query)).as("%s", query).isEqualTo(expected);
+            LogPage page = root.head().log(query, 7);
+            List<Commit> paged = new ArrayList<>(page.commits());
+            for (Commit next = page.next(); next != null; next = page.next()) {
+                page = root.at(next.id().toString()).log(query, 7);
+                paged.addAll(page.commits());
+            }
+            assertThat(paged).as("%s", query).isEqualTo(expected);
+        }
     }
 
     @Test

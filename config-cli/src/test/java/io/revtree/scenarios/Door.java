@@ -45,7 +45,12 @@ interface Door {
     List<String> find(String pattern, String revision, String... values);
 
     /** Returns the commits that changed a place, newest first. */
-    List<String> log(String path, String revision);
+    default List<String> log(String path, String revision) {
+        return log(path, revision, Map.of());
+    }
+
+    /** Returns those of these commits that the filters {@code author}, {@code since} and {@code until} select. */
+    List<String> log(String path, String revision, Map<String, String> filters);
 
     /** Returns the changes of a place between two revisions. */
     List<String> diff(String from, String to, String path);

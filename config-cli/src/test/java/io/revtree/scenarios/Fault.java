@@ -5,6 +5,7 @@ import io.grpc.Status.Code;
 /** The faults of scenarios, and how each door signals them. */
 enum Fault {
     INVALID("INVALID", 400, Code.INVALID_ARGUMENT, 1),
+    MALFORMED("INVALID", 400, Code.INVALID_ARGUMENT, 2),
     NOT_FOUND("NOT_FOUND", 404, Code.NOT_FOUND, 1),
     EXISTS("EXISTS", 409, Code.ALREADY_EXISTS, 1),
     CONFLICT("CONFLICT", 409, Code.ABORTED, 1),

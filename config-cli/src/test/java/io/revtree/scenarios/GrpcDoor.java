@@ -89,14 +89,13 @@ final class GrpcDoor implements Door {
     }
 
     @Override
-    public List<String> log(String path, String revision) {
-        return pages(
-                        "Log",
-                        Map.<String, Object>of("path", path, "at", revision, "limit", PAGE_SIZE),
-                        revision,
-                        "commits")
-                .map(Answers::commit)
-                .toList();
+    public List<String> log(String path, String revision, Map<String, String> filters) {
+        Map<String, Object> request = new HashMap<>(Map.of("path", path, "at", revision, "limit", PAGE_SIZE));
+        request.putAll(filters);
+        if (filters.containsKey("author")) {
+            request.put("authors", List.of(request.remove("author")));
+        }
+        return pages("Log", request, revision, "commits").map(Answers::commit).toList();
     }
 
     @Override

@@ -55,8 +55,11 @@ record HttpDoor(URI server, String token) implements Door {
     }
 
     @Override
-    public List<String> log(String path, String revision) {
-        return pages("/v1/log", and("path", path) + and("at", revision), "commits")
+    public List<String> log(String path, String revision, Map<String, String> filters) {
+        String more = filters.entrySet().stream()
+                .map(filter -> and(filter.getKey(), filter.getValue()))
+                .collect(joining());
+        return pages("/v1/log", and("path", path) + and("at", revision) + more, "commits")
                 .map(Answers::commit)
                 .toList();
     }

@@ -32,8 +32,10 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigRoot;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -168,6 +170,30 @@ class ScenarioTest {
 
         assertThat(door.log(DB, "main")).containsExactly("ben: close", "anna: grow", "admin: start");
         assertThat(door.log(DB, "main~1")).containsExactly("anna: grow", "admin: start");
+    }
+
+    @Scenario
+    void theLogIsFilteredByAuthorAndTimeOnAllItsPages() {
+        for (int n = 1; n <= 5; n++) {
+            commit(patch(DB, "{replicas: " + 10 * n + "}").message("grow " + n));
+            as("ben")
+                    .write(patch(n % 2 == 0 ? DB : WEB, "{replicas: " + (10 * n + 1) + "}")
+                            .message("tune " + n));
+        }
+        String second;
+        String fourth;
+        try (ConfigRoot root = stage.open()) {
+            second = root.at("main~7").commit().time().toString();
+            fourth = root.at("main~3").commit().time().toString();
+        }
+
+        assertThat(door.log(DB, "main", Map.of("author", "BE", "since", "1h")))
+                .containsExactly("ben: tune 4", "ben: tune 2");
+        assertThat(door.log(DB, "main", Map.of("author", "^anna$", "since", second, "until", fourth)))
+                .containsExactly("anna: grow 4", "anna: grow 3", "anna: grow 2");
+        assertThat(door.log("/", "main", Map.of("until", "2001-01-31"))).isEmpty();
+        assertRefused(Fault.MALFORMED, () -> door.log(DB, "main", Map.of("since", "yesterday")), "yesterday", "30d");
+        assertRefused(Fault.MALFORMED, () -> door.log(DB, "main", Map.of("since", "1d", "until", "7d")), "swap");
     }
 
     @Scenario

@@ -45,8 +45,13 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
     }
 
     @Override
-    public List<String> log(String path, String revision) {
-        return lines("log", path, "--at", revision).map(ShellDoor::commit).toList();
+    public List<String> log(String path, String revision, Map<String, String> filters) {
+        Stream<String> options =
+                filters.entrySet().stream().map(filter -> "--" + filter.getKey() + "=" + filter.getValue());
+        return lines(Stream.concat(Stream.of("log", path, "--at", revision), options)
+                        .toArray(String[]::new))
+                .map(ShellDoor::commit)
+                .toList();
     }
 
     @Override

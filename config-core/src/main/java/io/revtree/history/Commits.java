@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -294,6 +295,20 @@ public final class Commits {
                 throw pruned("the state of the branch at " + CommitObject.instant(time), at, next);
             }
             at = Objects.requireNonNull(next);
+        }
+        return at;
+    }
+
+    /**
+     * Returns the newest kept commit along first parents that is old enough, in O(log n) reads; null if there is none.
+     *
+     * @param isOldEnough a test that, once true, is true for all ancestors
+     */
+    public @Nullable CommitObject newestKept(CommitObject from, Predicate<CommitObject> isOldEnough) {
+        CommitObject at = from;
+        while (at != null && !isOldEnough.test(at)) {
+            CommitObject far = skipPointer(at, 0);
+            at = far != null && !isOldEnough.test(far) ? far : parent(at);
         }
         return at;
     }

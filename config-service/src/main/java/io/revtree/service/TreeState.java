@@ -3,6 +3,8 @@ package io.revtree.service;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.FoundNode;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
 import io.revtree.Schema;
@@ -13,7 +15,6 @@ import io.revtree.service.request.Search;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One commit of a tree, read by the schema that is stored with it. A depth is a number of levels of children, or -1 for all.
@@ -65,12 +66,11 @@ public interface TreeState {
      */
     Stream<FoundNode> find(Search search);
 
-    /**
-     * Returns this commit and its first parents, newest first.
-     *
-     * @param path the place, with everything below it, that the commits must have changed; null for all commits
-     */
-    Stream<Commit> log(@Nullable String path);
+    /** Returns the commits that a query selects among this one and its first parents, newest first. */
+    Stream<Commit> log(LogQuery query);
+
+    /** Returns the first page of {@link #log(LogQuery)}. */
+    LogPage log(LogQuery query, int limit);
 
     /**
      * Returns the commit that set each field of a node.

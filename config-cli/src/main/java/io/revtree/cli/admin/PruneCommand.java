@@ -11,10 +11,10 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
+import io.revtree.service.request.TimeText;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.LocalTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -45,8 +45,7 @@ import picocli.CommandLine.Option;
         })
 public final class PruneCommand extends StoreCommand {
 
-    private static final String SINCE =
-            "--since must be a day such as 2026-01-31, a time such as 2026-01-31T12:00:00Z, or an age such as 30d (days)";
+    private static final String SINCE = "--since must be " + TimeText.FORMS;
     private static final String GRACE = "--grace must be a number followed by d, h, m or s, such as 12h";
 
     @Option(names = "--last", paramLabel = "N", description = "Keep the newest N commits of each branch.")
@@ -163,12 +162,10 @@ public final class PruneCommand extends StoreCommand {
     private Instant instant(String text) {
         Instant moment;
         try {
-            if (!text.matches("\\d{4}-.*")) {
+            if (!TimeText.isDate(text)) {
                 return Instant.now().minus(duration(SINCE, text, Retention::checkAge, Text.AGES));
             }
-            moment = text.contains("T")
-                    ? Instant.parse(text)
-                    : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+            moment = TimeText.date(text, LocalTime.MIN);
         } catch (DateTimeParseException e) {
             throw usage(SINCE + ", not " + text);
         }
@@ -181,7 +178,7 @@ public final class PruneCommand extends StoreCommand {
 
     private Duration duration(String expected, String text, UnaryOperator<Duration> check, String range) {
         try {
-            return check.apply(Text.duration(text));
+            return check.apply(TimeText.duration(text));
         } catch (NumberFormatException e) {
             throw usage(expected + ", not " + text);
         } catch (IllegalArgumentException e) {

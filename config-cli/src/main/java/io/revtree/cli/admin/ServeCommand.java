@@ -18,6 +18,7 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
+import io.revtree.service.request.TimeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -191,7 +192,7 @@ public final class ServeCommand extends StoreCommand {
 
     private Duration age(String text) {
         try {
-            return Retention.checkAge(Text.duration(text));
+            return Retention.checkAge(TimeText.duration(text));
         } catch (IllegalArgumentException e) {
             throw usage("--retention must be a number followed by d, h, m or s, such as 30d, " + Text.AGES + ", not "
                     + text);

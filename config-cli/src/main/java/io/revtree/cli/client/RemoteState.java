@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.FoundNode;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.PageRequest;
 import io.revtree.Schema;
 import io.revtree.service.ChildSummary;
@@ -156,14 +158,31 @@ class RemoteState implements TreeState {
     }
 
     @Override
-    public Stream<Commit> log(@Nullable String path) {
+    public Stream<Commit> log(LogQuery query) {
         return pages(
-                (@Nullable Commit last) -> last == null
-                        ? read("log", path)
-                        : ApiRequest.get("/v1/log")
-                                .with("path", path)
-                                .with("at", last.parents().get(0)),
+                (@Nullable JsonObject before, @Nullable Commit last) ->
+                        log(query, before == null ? commit.id().toString() : nextCommit(before)),
                 page -> Answers.list(page, "commits", Answers::commit));
+    }
+
+    @Override
+    public LogPage log(LogQuery query, int limit) {
+        Page<Commit> page = Page.of(log(query), limit);
+        return new LogPage(page.items(), page.next());
+    }
+
+    private static ApiRequest log(LogQuery query, String at) {
+        return ApiRequest.get("/v1/log")
+                .with("path", query.path())
+                .with("at", at)
+                .withEach("author", query.authors())
+                .with("since", query.since())
+                .with("until", query.until());
+    }
+
+    /** Returns the commit at which a log continues. The parent of the last commit will not do: it may be pruned. */
+    private static String nextCommit(JsonObject page) {
+        return Answers.text(page, "next").replaceFirst(".*[?&]at=(\\p{XDigit}+).*", "$1");
     }
 
     @Override
@@ -173,25 +192,31 @@ class RemoteState implements TreeState {
                 answer -> Answers.commits(Answers.member(answer, "fields")));
     }
 
+    /** Returns the items of all pages, for a route whose pages continue after their last item. */
+    private <T> Stream<T> pages(Function<@Nullable T, ApiRequest> request, Function<JsonObject, List<T>> items) {
+        return pages((@Nullable JsonObject before, @Nullable T last) -> request.apply(last), items);
+    }
+
     /**
      * Returns the items of all pages. The first page is read at once, so a wrong request fails here; each other one when
      * the stream reaches it.
      *
-     * @param request returns the request for the page after an item, or after null for the first one
+     * @param request returns the request that follows a page and its last item; both are null for the first request
      */
-    private <T> Stream<T> pages(Function<@Nullable T, ApiRequest> request, Function<JsonObject, List<T>> items) {
-        record Read<T>(List<T> items, int limit, boolean isLast) {}
-        BiFunction<@Nullable T, Integer, Read<T>> read = (last, limit) -> connection.json(
-                request.apply(last).with("limit", limit),
-                page -> new Read<>(items.apply(page), limit, !page.has("next")));
+    private <T> Stream<T> pages(
+            BiFunction<@Nullable JsonObject, @Nullable T, ApiRequest> request, Function<JsonObject, List<T>> items) {
+        record Read<T>(JsonObject answer, List<T> items, int limit) {}
+        BiFunction<ApiRequest, Integer, Read<T>> read = (asked, limit) ->
+                connection.json(asked.with("limit", limit), page -> new Read<>(page, items.apply(page), limit));
         Iterator<T> all = new Iterator<>() {
-            private Read<T> page = read.apply(null, FIRST_PAGE);
+            private Read<T> page = read.apply(request.apply(null, null), FIRST_PAGE);
             private int position;
 
             @Override
             public boolean hasNext() {
-                if (position > 0 && position == page.items().size() && !page.isLast()) {
-                    page = read.apply(page.items().get(position - 1), Math.min(page.limit() * 10, PAGE_MAX));
+                while (position == page.items().size() && page.answer().has("next")) {
+                    T last = position == 0 ? null : page.items().get(position - 1);
+                    page = read.apply(request.apply(page.answer(), last), Math.min(page.limit() * 10, PAGE_MAX));
                     position = 0;
                 }
                 return position < page.items().size();

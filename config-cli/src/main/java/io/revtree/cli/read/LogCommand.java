@@ -1,11 +1,16 @@
 package io.revtree.cli.read;
 
 import io.revtree.Commit;
+import io.revtree.LogQuery;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.TreeState;
+import io.revtree.service.request.LogArguments;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,9 +24,15 @@ import picocli.CommandLine.Parameters;
             "Print the commits, newest first.",
             "Each line has the first digits of the id, the time, the author and the first line of the message,"
                     + " separated by tabs. With a path, only commits that changed this node or the nodes below it are"
-                    + " printed. Without a path, a line that begins with -- shows where commits were pruned."
+                    + " printed. Without a path or an author, a line that begins with -- shows where commits were pruned."
         },
-        footer = {"", "Example: revtree log /devices/olt-01 -n 5"})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree log /devices/olt-01 -n 5",
+            "  revtree log --author anna --since 7d",
+            "  revtree log /devices --since 2026-01-01 --until 2026-01-31"
+        })
 public final class LogCommand extends ReadCommand {
 
     @Parameters(paramLabel = "PATH", arity = "0..1", description = "The node; by default the whole tree.")
@@ -33,27 +44,59 @@ public final class LogCommand extends ReadCommand {
     @Option(names = "--long", description = "Print whole ids, each followed by the hash of the tree's content.")
     private boolean whole;
 
+    @Option(
+            names = "--author",
+            paramLabel = "TEXT",
+            description =
+                    "Print only commits whose author contains this text, in upper or lower case; '^anna$' is the whole name. Can be repeated, for any of several authors.")
+    private List<String> authors = new ArrayList<>();
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description =
+                    "Print only commits since a day such as 2026-01-31 (in UTC), a time such as 2026-01-31T12:00:00Z, or since 30d (days), 12h (hours) or 45m (minutes) ago.")
+    private @Nullable String since;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Print only commits up to a time, in the forms of --since. A day counts to its end.")
+    private @Nullable String until;
+
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
         if (limit != null && limit < 0) {
             throw usage("-n must be 0 or more, not " + limit);
         }
+        LogQuery query = new LogArguments(path, authors, since, until).query(Instant.now());
+        boolean showsGaps = path == null && authors.isEmpty();
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
-        long next = -1; // expected sequence number if no commit was pruned; unknown for a path
-        try (Stream<Commit> commits = state.log(path)) {
+        long next = -1; // expected sequence number if no commit was pruned; -1 if unknown
+        try (Stream<Commit> commits = state.log(query)) {
             for (Commit commit : (Iterable<Commit>) commits.limit(most)::iterator) {
                 pruned(next - commit.sequence(), out);
                 out.line(whole ? CommitLines.longLine(commit, out.style()) : CommitLines.line(commit, out.style()));
-                next = path == null ? commit.sequence() - 1 : -1;
+                next = showsGaps ? commit.sequence() - 1 : -1;
                 printed++;
             }
         }
         if (path != null && printed == 0) {
             checkExists(state, path);
         }
-        if (printed < most) {
-            pruned(next + 1, out);
+        if (printed < most && next >= 0) {
+            pruned(next - sequenceBefore(state, query.since()), out);
+        }
+    }
+
+    /** Returns the sequence number of the newest kept commit before a period; -1 if there is none. */
+    private static long sequenceBefore(TreeState state, @Nullable Instant start) {
+        if (start == null) {
+            return -1;
+        }
+        try (Stream<Commit> older = state.log(LogQuery.ALL.withUntil(start.minusNanos(1)))) {
+            return older.findFirst().map(Commit::sequence).orElse(-1L);
         }
     }
 

@@ -2,7 +2,6 @@ package io.revtree.cli.terminal;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
 
 /** Phrases that several messages of the command line share, and forms that several options have. */
 public final class Text {
@@ -25,25 +24,5 @@ public final class Text {
     /** Returns the reason of a failure to read a file. */
     public static String reason(IOException e) {
         return e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
-    }
-
-    /**
-     * Parses a whole number of days, hours, minutes or seconds, such as {@code 30d}.
-     *
-     * @throws NumberFormatException if the text is something else
-     */
-    public static Duration duration(String text) {
-        try {
-            long number = Long.parseLong(text.substring(0, Math.max(0, text.length() - 1)));
-            return switch (text.charAt(text.length() - 1)) {
-                case 'd' -> Duration.ofDays(number);
-                case 'h' -> Duration.ofHours(number);
-                case 'm' -> Duration.ofMinutes(number);
-                case 's' -> Duration.ofSeconds(number);
-                default -> throw new NumberFormatException(text);
-            };
-        } catch (ArithmeticException e) {
-            throw new NumberFormatException(text);
-        }
     }
 }

@@ -22,6 +22,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
+import io.revtree.LogQuery;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.PageRequest;
@@ -249,7 +250,7 @@ class SameAnswersTest {
         assertSame("history", service -> service.diff(new DiffRequest("main~40", null, null, false)));
         assertSame("patch", service -> service.jsonPatch(new DiffRequest("main~40", null, null, false)));
         assertSame("found", service -> service.at(null).find(new Search("/**", List.of(), null)));
-        assertSame("log", service -> service.at(null).log("/items"));
+        assertSame("log", service -> service.at(null).log(LogQuery.ALL.withPath("/items")));
     }
 
     @Test
@@ -288,7 +289,7 @@ class SameAnswersTest {
                 Map.entry("page", state -> state.keys(path, PageRequest.first(1))),
                 Map.entry("list", state -> state.list(path, 0)),
                 Map.entry("find", state -> state.find(new Search(path, List.of("n=1"), null))),
-                Map.entry("log", state -> state.log(path)),
+                Map.entry("log", state -> state.log(LogQuery.ALL.withPath(path))),
                 Map.entry("blame", state -> state.blame(path, false, false)));
 
         reads.forEach((name, read) -> assertSame(name + " " + path, service -> read.apply(service.at(null))));

@@ -8,6 +8,8 @@ import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.FoundNode;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.PageRequest;
 import io.revtree.TransactionId;
 import io.revtree.server.message.Fields;
@@ -18,6 +20,7 @@ import io.revtree.service.Place;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.LogArguments;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
@@ -42,6 +45,8 @@ import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.LogResponse;
 import io.revtree.v1.TreeProtos.Node;
 import io.revtree.v1.TreeProtos.ShowRequest;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Translations of the methods that read. */
@@ -103,15 +108,22 @@ final class Reads {
     static LogResponse log(TreeService tree, LogRequest request) {
         int limit = Fields.limit(request.getLimit());
         TreeState state = tree.at(optional(request.getAt()));
-        Page<Commit> page = Page.of(state.log(optional(request.getPath())), limit);
-        if (page.items().isEmpty() && !request.getPath().isEmpty()) {
-            var unused = state.place(request.getPath()); // a path that cannot be is a fault, not an empty log
-        }
+        LogQuery query = new LogArguments(
+                        optional(request.getPath()),
+                        request.getAuthorsList(),
+                        optional(request.getSince()),
+                        optional(request.getUntil()))
+                .query(Instant.now());
+        LogPage page = state.log(query, limit);
         LogResponse.Builder response = LogResponse.newBuilder();
-        page.items().forEach(commit -> response.addCommits(TreeMessages.commit(commit)));
+        page.commits().forEach(commit -> response.addCommits(TreeMessages.commit(commit)));
         Commit next = page.next();
         if (next != null) {
-            response.setNext(request.toBuilder().setAt(next.id().toString()));
+            // Ages become instants, so all pages cover the same period.
+            response.setNext(request.toBuilder()
+                    .setAt(next.id().toString())
+                    .setSince(Objects.toString(query.since(), ""))
+                    .setUntil(Objects.toString(query.until(), "")));
         }
         return response.build();
     }

@@ -3,6 +3,8 @@ package io.revtree.server.resource;
 import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.TransactionId;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.Parameters;
@@ -10,15 +12,18 @@ import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
-import io.revtree.service.Page;
 import io.revtree.service.TreeState;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.DiffRequest;
+import io.revtree.service.request.LogArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads of the history: {@code log}, one commit, {@code diff}, {@code blame}, and the fate of a transaction. */
 public final class HistoryResource {
@@ -28,28 +33,29 @@ public final class HistoryResource {
 
     private HistoryResource() {}
 
-    /** Answers with the commits up to {@code at} that changed {@code path}, newest first. */
+    /** Answers with the commits up to {@code at} that {@code path}, {@code author}, {@code since} and {@code until} select. */
     public static Reply log(Call call) {
-        int shown = call.parameters().number("changes", 0, 0, CHANGES_MAX);
+        Parameters parameters = call.parameters();
+        int shown = parameters.number("changes", 0, 0, CHANGES_MAX);
         TreeState state = call.state();
-        String path = call.parameters().text("path");
-        int limit = call.parameters().limit();
-        call.parameters().refuseOthers();
-        Page<Commit> page = Page.of(state.log(path), limit);
-        if (page.items().isEmpty() && path != null) {
-            var unused = state.place(path); // a path that cannot be is a fault, not an empty log
-        }
+        String path = parameters.text("path");
+        LogQuery query = new LogArguments(
+                        path, parameters.all("author"), parameters.text("since"), parameters.text("until"))
+                .query(Instant.now());
+        int limit = parameters.limit();
+        parameters.refuseOthers();
+        LogPage page = state.log(query, limit);
         List<List<ConfigChange>> changes = shown == 0
                 ? List.of()
-                : page.items().stream()
+                : page.commits().stream()
                         .map(commit -> call.tree().summary(commit, path, shown))
                         .toList();
         TreeJson json = call.json();
         return Reply.object(out -> {
             out.name("commits").beginArray();
-            for (int i = 0; i < page.items().size(); i++) {
+            for (int i = 0; i < page.commits().size(); i++) {
                 out.beginObject();
-                TreeJson.commitMembers(out, page.items().get(i));
+                TreeJson.commitMembers(out, page.commits().get(i));
                 if (shown > 0) {
                     json.changes(out, changes.get(i));
                 }
@@ -61,9 +67,23 @@ public final class HistoryResource {
                 out.name("next")
                         .value(call.link("/v1/log?at=") + next.id() + "&limit=" + limit
                                 + (shown == 0 ? "" : "&changes=" + shown)
-                                + (path == null ? "" : "&path=" + TreeUrl.parameter(path)));
+                                + parameters(query));
             }
         });
+    }
+
+    /** Returns a query as parameters of a URL. Ages have become instants, so all pages cover the same period. */
+    private static String parameters(LogQuery query) {
+        return parameter("path", query.path())
+                + query.authors().stream()
+                        .map(author -> parameter("author", author))
+                        .collect(Collectors.joining())
+                + parameter("since", query.since())
+                + parameter("until", query.until());
+    }
+
+    private static String parameter(String name, @Nullable Object value) {
+        return value == null ? "" : "&" + name + "=" + TreeUrl.parameter(value.toString());
     }
 
     /** Answers with one commit, and with its changes if its first parent is kept. */

@@ -7,6 +7,8 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.FoundNode;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
 import io.revtree.Schema;
@@ -22,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The reads of one snapshot. Thread-safe. */
 class SnapshotState implements TreeState {
@@ -125,8 +126,13 @@ class SnapshotState implements TreeState {
     }
 
     @Override
-    public Stream<Commit> log(@Nullable String path) {
-        return path == null ? snapshot.log() : snapshot.log(path);
+    public Stream<Commit> log(LogQuery query) {
+        return snapshot.log(query);
+    }
+
+    @Override
+    public LogPage log(LogQuery query, int limit) {
+        return snapshot.log(query, limit);
     }
 
     @Override

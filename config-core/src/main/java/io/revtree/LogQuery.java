@@ -1,0 +1,73 @@
+package io.revtree;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A selection of the commits of a log, by path, author and time. A commit must meet all conditions. Immutable.
+ *
+ * <pre>{@code
+ * root.log(LogQuery.ALL.withPath("/devices/olt-01").withAuthors("anna").withSince(monday))
+ * }</pre>
+ *
+ * @param path the node or container, with everything below it, that a commit must have changed; null for any change
+ * @param authors texts of which the author must contain one, in upper or lower case; empty for all authors. A leading
+ *     {@code ^} stands for the beginning of the author and a trailing {@code $} for the end; no other character is special
+ * @param since the earliest time of a commit, inclusive; null for no limit
+ * @param until the latest time of a commit, inclusive; null for no limit
+ */
+public record LogQuery(
+        @Nullable String path,
+        List<String> authors,
+        @Nullable Instant since,
+        @Nullable Instant until) {
+
+    /** The query that selects every commit. */
+    public static final LogQuery ALL = new LogQuery(null, List.of(), null, null);
+
+    /** Copies the list of authors. */
+    public LogQuery {
+        authors = List.copyOf(authors);
+    }
+
+    /**
+     * Returns this query for the commits that changed a place.
+     *
+     * @param place the path of a node or a container; null for any change
+     * @return the changed query
+     */
+    public LogQuery withPath(@Nullable String place) {
+        return new LogQuery(place, authors, since, until);
+    }
+
+    /**
+     * Returns this query for the commits of any of these authors.
+     *
+     * @param parts parts of their names: {@code ann} selects Ann and Joanna, {@code ^ann$} only Ann
+     * @return the changed query
+     */
+    public LogQuery withAuthors(String... parts) {
+        return new LogQuery(path, List.of(parts), since, until);
+    }
+
+    /**
+     * Returns this query for the commits at or after a time. The walk over history ends there.
+     *
+     * @param time the earliest time; null for no limit
+     * @return the changed query
+     */
+    public LogQuery withSince(@Nullable Instant time) {
+        return new LogQuery(path, authors, time, until);
+    }
+
+    /**
+     * Returns this query for the commits at or before a time. Later commits are skipped in O(log n) reads.
+     *
+     * @param time the latest time; null for no limit
+     * @return the changed query
+     */
+    public LogQuery withUntil(@Nullable Instant time) {
+        return new LogQuery(path, authors, since, time);
+    }
+}

@@ -1,0 +1,58 @@
+package io.revtree.service.request;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+
+/** Parser of times as people type them: a day in UTC, a time with its zone, or an age such as {@code 30d}. */
+public final class TimeText {
+
+    /** The forms of a time, for messages. */
+    public static final String FORMS =
+            "a day such as 2026-01-31, a time such as 2026-01-31T12:00:00Z, or an age such as 30d (days)";
+
+    private TimeText() {}
+
+    /**
+     * Parses a whole number of days, hours, minutes or seconds, such as {@code 30d}.
+     *
+     * @throws NumberFormatException if the text is something else
+     */
+    public static Duration duration(String text) {
+        try {
+            long number = Long.parseLong(text.substring(0, Math.max(0, text.length() - 1)));
+            return switch (text.charAt(text.length() - 1)) {
+                case 'd' -> Duration.ofDays(number);
+                case 'h' -> Duration.ofHours(number);
+                case 'm' -> Duration.ofMinutes(number);
+                case 's' -> Duration.ofSeconds(number);
+                default -> throw new NumberFormatException(text);
+            };
+        } catch (ArithmeticException e) {
+            throw new NumberFormatException(text);
+        }
+    }
+
+    /** Returns whether a text begins like a day, so that it is not an age. */
+    public static boolean isDate(String text) {
+        return text.matches("\\d{4}-.*");
+    }
+
+    /**
+     * Parses a day, or a time with its zone.
+     *
+     * @param timeOfDay the time in UTC that a day stands for
+     * @throws DateTimeException if the text is something else
+     */
+    public static Instant date(String text, LocalTime timeOfDay) {
+        if (!text.contains("T")) {
+            return LocalDate.parse(text).atTime(timeOfDay).toInstant(ZoneOffset.UTC);
+        }
+        boolean hasSeconds = text.matches(".*T\\d\\d:\\d\\d:.*");
+        return hasSeconds ? Instant.parse(text) : OffsetDateTime.parse(text).toInstant();
+    }
+}
