@@ -204,6 +204,19 @@ class GrpcHistoryTest {
     }
 
     @Test
+    void aListOfTagsHasTheFirstNamesThatBeginWithAText() {
+        List.of("a", "v1", "v2", "v3").forEach(network.root::tag);
+
+        ListRefsRequest some =
+                ListRefsRequest.newBuilder().setBegins("v").setLimit(2).build();
+
+        assertThat(client.call("ListTags", some, ListRefsResponse.getDefaultInstance())
+                        .getRefsList())
+                .map(ref -> ref.getName())
+                .containsExactly("v1", "v2");
+    }
+
+    @Test
     void aDeletedBranchIsListedOnRequest() {
         network.root.branch("lab", "main");
         String last = commit(vlan(DEVICE, 8).setBranch("lab"));

@@ -197,6 +197,16 @@ class HistoryOverHttpTest {
     }
 
     @Test
+    void aListOfTagsHasTheFirstNamesThatBeginWithAText() {
+        List.of("a", "v1", "v2", "v3").forEach(network.root::tag);
+
+        assertThat(json(network.get("/v1/tags?begins=v&limit=2")).keySet()).containsExactly("v1", "v2");
+        assertThat(json(network.get("/v1/branches?begins=v")).keySet()).isEmpty();
+        assertThat(network.get("/v1/tags?limit=0").statusCode()).isEqualTo(400);
+        assertThat(network.get("/v1/tags/v1?limit=1").statusCode()).isEqualTo(400);
+    }
+
+    @Test
     void aLargeCommitIsShownInPartAndCounted() {
         network.root.transactVoid(transaction -> {
             for (int i = 0; i < 1_234; i++) {

@@ -54,6 +54,27 @@ class PageBranchesIT {
     }
 
     @Test
+    void oneOfManyTagsIsFoundByHowItsNameBegins() {
+        for (int i = 100; i < 250; i++) {
+            network.root.tag("v" + i);
+        }
+        try (Browser browser = Browser.open(network.server, false)) {
+            browser.go("/branches");
+            browser.find(".empty", "the first 100 tags");
+            assertThat(browser.all(".ref")).hasSize(101);
+
+            browser.find("input[name=begins]").sendKeys("v249\n");
+            browser.find(".ref", "v249");
+            assertThat(browser.all(".ref")).hasSize(1);
+
+            browser.go("/compare");
+            browser.find("input[name=from]").clear();
+            browser.find("input[name=from]").sendKeys("v24");
+            browser.find("form:has(option[value=v249])");
+        }
+    }
+
+    @Test
     void aBranchThatHasMovedIsNotDeleted() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
         try (Browser browser = Browser.open(network.server, false)) {

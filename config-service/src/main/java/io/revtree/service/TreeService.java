@@ -65,7 +65,20 @@ public interface TreeService {
     boolean landed(TransactionId transaction);
 
     /** Returns all tags or all branches with their commits. */
-    SortedMap<String, Commit> refs(RefKind kind);
+    default SortedMap<String, Commit> refs(RefKind kind) {
+        return refs(kind, "", Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the first tags or branches whose names begin with a text, with their commits.
+     *
+     * @param limit the most names to return; {@link Integer#MAX_VALUE} for all
+     */
+    SortedMap<String, Commit> refs(RefKind kind, String begins, int limit);
+
+    /** Returns the commit of one tag or branch; null if there is none with this name. */
+    @Nullable
+    Commit ref(RefKind kind, String name);
 
     /** Returns the deleted branches that can be brought back. */
     List<DeletedBranch> deletedBranches();

@@ -186,14 +186,14 @@ final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
             return;
         }
         String tag = TAG_PREFIX + name;
-        Commit last = tree.tags().get(tag);
+        Commit last = tree.findTag(tag);
         if (last == null) {
             last = tree.tag(tag, from.toString());
         }
         registrations.add(tree.watch(pattern, last.id(), event -> {
             call(method, event, resync -> {
                 // The tag has kept the last state, although the commits after it were pruned.
-                Commit known = tree.tags().get(tag);
+                Commit known = tree.findTag(tag);
                 return known == null
                         ? method.additions(resync)
                         : tree.diff(known.id().toString(), resync.upTo().toString())

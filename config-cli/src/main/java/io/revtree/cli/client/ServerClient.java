@@ -166,8 +166,17 @@ public final class ServerClient implements TreeService, AutoCloseable {
     }
 
     @Override
-    public SortedMap<String, Commit> refs(RefKind kind) {
-        return checked().json(ApiRequest.get(route(kind)), Answers::commits);
+    public SortedMap<String, Commit> refs(RefKind kind, String begins, int limit) {
+        ApiRequest request = ApiRequest.get(route(kind))
+                .with("begins", begins.isEmpty() ? null : begins)
+                .with("limit", limit == Integer.MAX_VALUE ? null : limit);
+        return checked().json(request, Answers::commits);
+    }
+
+    @Override
+    public @Nullable Commit ref(RefKind kind, String name) {
+        // A name sorts before all that begin with it. Unlike a 404, an empty list cannot mean anything else.
+        return refs(kind, name, 1).get(name);
     }
 
     @Override

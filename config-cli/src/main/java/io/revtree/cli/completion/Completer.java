@@ -143,18 +143,18 @@ final class Completer {
         return switch (argument.paramLabel()) {
             case "FILE", "DIR" -> List.of(FILES);
             case "COMMAND" -> commands(word);
-            case "BRANCH" -> inTree(word, tree -> refs(tree, RefKind.BRANCH));
-            case "TAG" -> inTree(word, tree -> refs(tree, RefKind.TAG));
+            case "BRANCH" -> inTree(word, tree -> refs(tree, RefKind.BRANCH, word));
+            case "TAG" -> inTree(word, tree -> refs(tree, RefKind.TAG, word));
             case "REV", "FROM", "TO" ->
-                inTree(word, tree -> Stream.concat(refs(tree, RefKind.BRANCH), refs(tree, RefKind.TAG)));
+                inTree(word, tree -> Stream.concat(refs(tree, RefKind.BRANCH, word), refs(tree, RefKind.TAG, word)));
             case "PATH", "CONTAINER", "PATTERN" -> inTree("", tree -> PathCompletion.of(tree, word).stream());
             case "SIDE[:PATH]" -> sides(word);
             default -> List.of();
         };
     }
 
-    private static Stream<String> refs(TreeConnection tree, RefKind kind) {
-        return tree.service().refs(kind).keySet().stream();
+    private static Stream<String> refs(TreeConnection tree, RefKind kind, String begins) {
+        return tree.service().refs(kind, begins, Integer.MAX_VALUE).keySet().stream();
     }
 
     private List<Candidate> sides(String word) {

@@ -82,7 +82,7 @@ public final class BranchCommand extends ServiceCommand {
             } else if (name == null) {
                 service.refs(RefKind.BRANCH)
                         .forEach((branch, commit) -> out.line(branch + "\t" + CommitLines.line(commit, out.style())));
-            } else if (service.refs(RefKind.TAG).containsKey(name)) {
+            } else if (service.ref(RefKind.TAG, name) != null) {
                 throw new CommandFault(
                         "'" + name + "' is a tag, and a branch cannot have the same name; choose another name");
             } else {

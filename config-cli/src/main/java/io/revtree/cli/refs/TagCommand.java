@@ -49,7 +49,7 @@ public final class TagCommand extends ServiceCommand {
             } else if (name == null) {
                 service.refs(RefKind.TAG)
                         .forEach((tag, commit) -> out.line(tag + "\t" + CommitLines.line(commit, out.style())));
-            } else if (service.refs(RefKind.BRANCH).containsKey(name)) {
+            } else if (service.ref(RefKind.BRANCH, name) != null) {
                 throw new CommandFault(
                         "'" + name + "' is a branch, and a tag cannot have the same name; choose another name");
             } else {

@@ -173,21 +173,29 @@ final class Reads {
         if (request.getDeleted()) {
             throw RequestException.malformed("only ListBranches takes deleted; leave it unset");
         }
-        return refs(tree, RefKind.TAG);
+        return refs(tree, RefKind.TAG, request);
     }
 
     static ListRefsResponse branches(TreeService tree, ListRefsRequest request) {
         if (!request.getDeleted()) {
-            return refs(tree, RefKind.BRANCH);
+            return refs(tree, RefKind.BRANCH, request);
+        }
+        if (!request.getBegins().isEmpty() || request.getLimit() != 0) {
+            throw RequestException.malformed("deleted lists all deleted branches; leave begins and limit unset");
         }
         ListRefsResponse.Builder response = ListRefsResponse.newBuilder();
         tree.deletedBranches().forEach(branch -> response.addRefs(TreeMessages.ref(branch)));
         return response.build();
     }
 
-    private static ListRefsResponse refs(TreeService tree, RefKind kind) {
+    private static ListRefsResponse refs(TreeService tree, RefKind kind, ListRefsRequest request) {
+        if (request.getLimit() < 0) {
+            throw RequestException.malformed("the field limit is 1 or more, or unset, not " + request.getLimit());
+        }
+        int limit = request.getLimit() == 0 ? Integer.MAX_VALUE : request.getLimit();
         ListRefsResponse.Builder response = ListRefsResponse.newBuilder();
-        tree.refs(kind).forEach((name, commit) -> response.addRefs(TreeMessages.ref(name, commit)));
+        tree.refs(kind, request.getBegins(), limit)
+                .forEach((name, commit) -> response.addRefs(TreeMessages.ref(name, commit)));
         return response.build();
     }
 }

@@ -11,6 +11,7 @@ import io.revtree.server.http.Reply;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.RefKind;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 
 /** The tags or the branches. The entity tag of one is the id of its commit. */
@@ -26,20 +27,27 @@ public enum RefsResource {
         this.kind = kind;
     }
 
-    /** Answers with the commit of a name, or without a name with all. */
+    /** Answers with the commit of a name, or without a name with all that {@code begins} and {@code limit} leave. */
     public Reply get(Call call) {
         String name = name(call);
-        call.parameters().refuseOthers();
-        SortedMap<String, Commit> all = call.tree().refs(kind);
         if (name.isEmpty()) {
-            return Reply.json(out -> TreeJson.commits(out, all));
+            return list(call);
         }
-        Commit commit = all.get(name);
+        call.parameters().refuseOthers();
+        Commit commit = call.tree().ref(kind, name);
         if (commit == null) {
             throw new RevisionNotFoundException("there is no '" + name + "' here; GET " + prefix + " lists all");
         }
         String tag = commit.id().toString();
         return Preconditions.isKnown(call, tag) ? Reply.empty(304).tagged(tag) : reply(commit);
+    }
+
+    private Reply list(Call call) {
+        String begins = Objects.requireNonNullElse(call.parameters().text("begins"), "");
+        int limit = call.parameters().number("limit", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
+        call.parameters().refuseOthers();
+        SortedMap<String, Commit> found = call.tree().refs(kind, begins, limit);
+        return Reply.json(out -> TreeJson.commits(out, found));
     }
 
     /** Lets a name stand for the revision {@code at}. */

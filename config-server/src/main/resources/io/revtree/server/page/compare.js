@@ -7,28 +7,54 @@ import * as places from './places.js';
 import {changes, commitLink, differing, shown} from './values.js';
 
 const SHOWN = 500;
+const SUGGESTED = 100;
+
+/**
+ * Returns the first names of branches and of tags that begin with a text.
+ * @param {string} begins
+ */
+async function refNames(begins) {
+  const kinds = await Promise.all(['/v1/branches', '/v1/tags'].map((url) => get(url, {begins, limit: SUGGESTED})));
+  return kinds.flatMap((commits) => Object.keys(commits));
+}
 
 /** @type {ViewLoader} */
 export async function compareView(page, url) {
   /** @type {(name: string, otherwise: string) => string} */
   const value = (name, otherwise) => url.searchParams.get(name) || otherwise;
-  const [branches, tags] = await Promise.all([get('/v1/branches'), get('/v1/tags')]);
+  /** @type {[Commit, string[]]} */
+  const [head, names] = await Promise.all([get('/v1/branches', {name: page.caller.branch}), refNames('')]);
   const a = value('a', '/');
   const b = value('b', a);
   const to = value('to', page.caller.branch);
-  const from = value('from', branches[page.caller.branch]?.parents[0] ?? page.caller.branch);
+  const from = value('from', head.parents[0] ?? page.caller.branch);
   const [left, right] = await Promise.all([commitAt(from), commitAt(to)]);
   const isFromMergeBase = url.searchParams.has('merge_base');
   /** @param {Event} event */
   const ask = (event) =>
     page.go(places.link('/compare', /** @type {Query} */ (Object.fromEntries(new FormData(submitted(event))))));
+  /** @param {Event} event */
+  const suggest = async (event) => {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    const typed = input.value;
+    const found = await refNames(typed).catch(() => []);
+    if (input.value !== typed) return;
+    input.list?.replaceChildren(...[...new Set([...found, ...names])].map((name) => new Option('', name)));
+  };
   /** @type {(title: string, place: string, path: string, state: string, revision: string, commit: Commit | null) => unknown} */
   const side = (title, place, path, state, revision, commit) =>
     html`<fieldset>
       <legend>${title}</legend>
       <label>Path <input name=${place} .value=${path} dir="auto" spellcheck="false" /></label>
       <label
-        >State <input name=${state} .value=${places.revision(revision)} list="revisions" spellcheck="false" /></label
+        >State
+        <input
+          name=${state}
+          .value=${places.revision(revision)}
+          list="revisions"
+          spellcheck="false"
+          @focus=${suggest}
+          @input=${suggest} /></label
       >${commit ? commitLink(commit) : nothing}
     </fieldset>`;
   return {
@@ -45,9 +71,7 @@ export async function compareView(page, url) {
               >`
             : nothing
         }
-        <datalist id="revisions">
-          ${[...Object.keys(branches), ...Object.keys(tags)].map((name) => html`<option value=${name}></option>`)}
-        </datalist>
+        <datalist id="revisions"></datalist>
       </form>
       ${a === b ? await states(a, from, to, isFromMergeBase) : await nodes(a, b, from, to)}`,
   };

@@ -7,6 +7,8 @@ import {commitLink} from './values.js';
 
 /** @typedef {'branches' | 'tags'} Kind */
 
+const ROWS = 100;
+
 /**
  * Changes a branch or tag under a condition, and shows the list again.
  * @param {Page} page
@@ -24,10 +26,33 @@ async function write(page, {method, kind, name, conditions}, otherwise) {
 }
 
 /** @type {ViewLoader} */
-export async function refsView(page) {
-  /** @type {Record<string, Commit>[]} */
-  const [branches, tags] = await Promise.all([get('/v1/branches'), get('/v1/tags')]);
+export async function refsView(page, url) {
   const {branch} = page.caller;
+  const begins = url.searchParams.get('begins') ?? '';
+  // One name more than is shown tells whether there are others.
+  /** @type {[Record<string, Commit>, Record<string, Commit>, Commit]} */
+  const [listed, tags, head] = await Promise.all([
+    get('/v1/branches', {begins, limit: ROWS + 1}),
+    get('/v1/tags', {begins, limit: ROWS + 1}),
+    get('/v1/branches', {name: branch}),
+  ]);
+  const branches = branch.startsWith(begins) ? {[branch]: head, ...listed} : listed;
+  /** @param {Record<string, Commit>} all */
+  const hasMore = (all) => Object.keys(all).length > ROWS;
+  /** @param {Event} event */
+  const find = (event) => page.go(places.link('/branches', {begins: entered(submitted(event), 'begins')}));
+  const search = html`<form class="pager" role="search" @submit=${find}>
+    <input
+      name="begins"
+      .value=${begins}
+      autocomplete="off"
+      dir="auto"
+      placeholder="Names that begin with …"
+      aria-label="Names that begin with"
+    />
+    <button>Find</button>
+    ${begins ? html`<a href=${places.link('/branches', {})}>Show from the first</a>` : nothing}
+  </form>`;
   /** @type {(kind: Kind, one: string) => (event: Event) => Promise<void>} */
   const create = (kind, one) => async (event) => {
     const form = submitted(event);
@@ -76,36 +101,43 @@ export async function refsView(page) {
   /** @type {(kind: Kind, one: string, all: Record<string, Commit>, merges: boolean) => unknown} */
   const list = (kind, one, all, merges) =>
     html`<div class="panel">
-        ${Object.entries(all).map(
-          ([name, commit]) =>
-            html`<div class="ref">
-              <a class="item" href=${places.href('/', name === branch && merges ? '' : name)}><bdi>${name}</bdi></a>
-              ${commitLink(commit)}
-              ${
-                name === branch && merges
-                  ? nothing
-                  : html`<span class="do"
-                      ><a
-                        class="button small"
-                        href=${places.link(
-                          '/compare',
-                          merges ? {from: branch, to: name, merge_base: '1'} : {from: name, to: branch},
-                        )}
-                        >Compare with ${branch}</a
-                      >
-                      ${merges && page.canWrite() ? merge(name) : nothing}
-                      ${
-                        page.canWrite()
-                          ? html`<button class="small" aria-label="Delete ${name}" @click=${remove(kind, name, commit)}>
-                              Delete
-                            </button>`
-                          : nothing
-                      }</span
-                    >`
-              }
-            </div>`,
-        )}
-        ${Object.keys(all).length ? nothing : html`<p class="empty">There are no ${kind}.</p>`}
+        ${Object.entries(all)
+          .slice(0, ROWS)
+          .map(
+            ([name, commit]) =>
+              html`<div class="ref">
+                <a class="item" href=${places.href('/', name === branch && merges ? '' : name)}><bdi>${name}</bdi></a>
+                ${commitLink(commit)}
+                ${
+                  name === branch && merges
+                    ? nothing
+                    : html`<span class="do"
+                        ><a
+                          class="button small"
+                          href=${places.link(
+                            '/compare',
+                            merges ? {from: branch, to: name, merge_base: '1'} : {from: name, to: branch},
+                          )}
+                          >Compare with ${branch}</a
+                        >
+                        ${merges && page.canWrite() ? merge(name) : nothing}
+                        ${
+                          page.canWrite()
+                            ? html`<button
+                                class="small"
+                                aria-label="Delete ${name}"
+                                @click=${remove(kind, name, commit)}
+                              >
+                                Delete
+                              </button>`
+                            : nothing
+                        }</span
+                      >`
+                }
+              </div>`,
+          )}
+        ${Object.keys(all).length ? nothing : html`<p class="empty">There are no ${kind}${begins && ` that begin with “${begins}”`}.</p>`}
+        ${hasMore(all) ? html`<p class="empty">These are the first ${ROWS} ${kind}. Find the others by how their names begin.</p>` : nothing}
       </div>
       ${
         page.canWrite()
@@ -118,9 +150,9 @@ export async function refsView(page) {
   return {
     title: 'Branches and tags',
     pattern: '/**',
-    commit: branches[branch]?.id,
+    commit: head.id,
     content: html`<div class="head"><h1 tabindex="-1">Branches</h1></div>
-      ${list('branches', 'branch', branches, true)}
+      ${begins || hasMore(branches) || hasMore(tags) ? search : nothing} ${list('branches', 'branch', branches, true)}
       <h2>Tags</h2>
       ${list('tags', 'tag', tags, false)}`,
   };

@@ -10,7 +10,6 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +18,9 @@ record Refs(ConfigRoot root, RefKind kind) {
 
     private static final Pattern COMMIT_ID = Pattern.compile("[0-9a-f]{64}");
 
-    SortedMap<String, Commit> all() {
-        return kind == RefKind.TAG ? root.tags() : root.branches();
+    @Nullable
+    Commit find(String name) {
+        return kind == RefKind.TAG ? root.findTag(name) : root.findBranch(name);
     }
 
     Commit set(String name, String revision, RefCondition condition) {
@@ -46,7 +46,7 @@ record Refs(ConfigRoot root, RefKind kind) {
         try {
             return root.branch(name, revision).head().commit();
         } catch (InvalidNameException e) {
-            throw isConditional && all().containsKey(name) ? changed(name) : e;
+            throw isConditional && find(name) != null ? changed(name) : e;
         }
     }
 
@@ -73,7 +73,7 @@ record Refs(ConfigRoot root, RefKind kind) {
 
     /** Returns the commit that a name stands for, and must stand for until it is written; null if there is none. */
     private @Nullable CommitId expected(String name, RefCondition condition) {
-        Commit commit = all().get(name);
+        Commit commit = find(name);
         if (commit != null && condition.mustBeAbsent()) {
             throw RequestException.conditionFailed("'" + name + "' exists already");
         }

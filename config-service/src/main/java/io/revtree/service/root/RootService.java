@@ -159,8 +159,13 @@ public final class RootService implements TreeService {
     }
 
     @Override
-    public SortedMap<String, Commit> refs(RefKind kind) {
-        return new Refs(root, kind).all();
+    public SortedMap<String, Commit> refs(RefKind kind, String begins, int limit) {
+        return kind == RefKind.TAG ? root.tags(begins, limit) : root.branches(begins, limit);
+    }
+
+    @Override
+    public @Nullable Commit ref(RefKind kind, String name) {
+        return new Refs(root, kind).find(name);
     }
 
     @Override
