@@ -8,6 +8,7 @@ import io.revtree.commit.BranchHead;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.hooks.Worktree;
+import io.revtree.index.HistoryIndex;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.schema.TreeSchema;
@@ -41,23 +42,26 @@ import org.jspecify.annotations.Nullable;
 public class ConfigBranch extends TreeEditor {
 
     private final Repository repository;
+    private final HistoryIndex index;
     private final Branch branch;
     private final BranchWatchers watches;
     private final CommitOptions options;
     private final BranchWriter writer;
     private final RetriedTransaction transactions;
 
-    ConfigBranch(Repository repository, Branch branch, BranchWatchers watches) {
-        this(repository, branch, watches, CommitOptions.standard());
+    ConfigBranch(Repository repository, HistoryIndex index, Branch branch, BranchWatchers watches) {
+        this(repository, index, branch, watches, CommitOptions.standard());
         if (repository.settings().follow()) {
             watches.follow(branch);
         }
     }
 
     /** Creates another view of a branch, which does not follow other processes by itself. */
-    ConfigBranch(Repository repository, Branch branch, BranchWatchers watches, CommitOptions options) {
+    ConfigBranch(
+            Repository repository, HistoryIndex index, Branch branch, BranchWatchers watches, CommitOptions options) {
         super(options.isStrict());
         this.repository = repository;
+        this.index = index;
         this.branch = branch;
         this.watches = watches;
         this.options = options;
@@ -79,7 +83,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public ConfigBranch with(CommitOptions more) {
         checkOpen();
-        return new ConfigBranch(repository, branch, watches, more.or(options));
+        return new ConfigBranch(repository, index, branch, watches, more.or(options));
     }
 
     /**
@@ -639,7 +643,7 @@ public class ConfigBranch extends TreeEditor {
             return new Skipped(leap.from(), leap.to(), leap.changes());
         }
         FeedEvent.State state = (FeedEvent.State) news;
-        return new Resync(new ConfigSnapshot(repository, state.commit(), state.tree()));
+        return new Resync(new ConfigSnapshot(repository, index, state.commit(), state.tree()));
     }
 
     /** Calls the function on the state that the commit is made on, so that it need not be tried again. */
@@ -714,7 +718,7 @@ public class ConfigBranch extends TreeEditor {
     }
 
     private ConfigSnapshot snapshot(BranchHead head) {
-        return new ConfigSnapshot(repository, head.commit(), head.tree());
+        return new ConfigSnapshot(repository, index, head.commit(), head.tree());
     }
 
     final BranchWatchers watches() {

@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import io.revtree.commit.Branches;
 import io.revtree.gc.Housekeeping;
 import io.revtree.history.CommitObject;
+import io.revtree.index.HistoryIndex;
+import io.revtree.index.SpanSizes;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.repository.HistorySearch;
 import io.revtree.repository.Repository;
@@ -40,14 +42,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
+    private final HistoryIndex index;
     private final Branches branches;
 
-    private ConfigRoot(Repository repository) {
-        this(repository, new Branches(repository));
-    }
-
-    private ConfigRoot(Repository repository, Branches branches) {
-        super(repository, branches.openFirst(), new BranchWatchers(repository));
+    private ConfigRoot(Repository repository, HistoryIndex index, Branches branches) {
+        super(repository, index, branches.openFirst(), new BranchWatchers(repository));
+        this.index = index;
         this.branches = branches;
         BranchWatchers watches = watches();
         repository.settings().observer().opened(() -> statistics(repository, watches));
@@ -280,7 +280,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     private ConfigSnapshot snapshot(CommitObject commit) {
-        return new ConfigSnapshot(repository(), commit, repository().tree(commit));
+        return new ConfigSnapshot(repository(), index, commit, repository().tree(commit));
     }
 
     /**
@@ -740,7 +740,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     // Each of these refuses a root that is closed, as repository() does.
 
     private RootBranches rootBranches() {
-        return new RootBranches(repository(), branches, watches());
+        return new RootBranches(repository(), index, branches, watches());
     }
 
     private Tags tagRefs() {
@@ -752,7 +752,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     private Housekeeping housekeeping() {
-        return new Housekeeping(repository());
+        return new Housekeeping(repository(), index);
     }
 
     /** Builder for a {@link ConfigRoot} with other settings than the defaults. Not thread-safe. */
@@ -764,6 +764,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         private final KvStore store;
         private final @Nullable Schema schema;
         private Settings settings = Settings.standard();
+        private SpanSizes spanSizes = SpanSizes.STANDARD;
 
         private Builder(KvStore store, @Nullable Schema schema) {
             this.store = store;
@@ -978,7 +979,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws TreeExistsException if the store holds a tree already
          */
         public ConfigRoot create(Message initial) {
-            return new ConfigRoot(opening().create(compiled(initial), initial));
+            return root(opening().create(compiled(initial), initial));
         }
 
         /**
@@ -989,7 +990,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws SchemaMismatchException if the tree has another type, or its schema contradicts the program's
          */
         public ConfigRoot open(Message initial) {
-            return new ConfigRoot(opening().open(compiled(initial), initial));
+            return root(opening().open(compiled(initial), initial));
         }
 
         /**
@@ -1001,7 +1002,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws SchemaMismatchException if the tree has another type, or its schema contradicts the program's
          */
         public ConfigRoot load(Message prototype) {
-            return new ConfigRoot(opening().load(compiled(prototype)));
+            return root(opening().load(compiled(prototype)));
         }
 
         /**
@@ -1012,7 +1013,18 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws SchemaMismatchException if the stored schema contradicts the builder's
          */
         public ConfigRoot load() {
-            return new ConfigRoot(opening().load(schema == null ? null : schema.tree()));
+            return root(opening().load(schema == null ? null : schema.tree()));
+        }
+
+        /** Sets the sizes of spans in the index of history, for tests that want many spans from few commits. */
+        Builder spanSizes(SpanSizes sizes) {
+            spanSizes = sizes;
+            return this;
+        }
+
+        private ConfigRoot root(Repository repository) {
+            HistoryIndex index = new HistoryIndex(repository, spanSizes);
+            return new ConfigRoot(repository, index, new Branches(repository, index));
         }
 
         private TreeOpener opening() {

@@ -3,8 +3,9 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
-import io.revtree.repository.Blame;
-import io.revtree.repository.LogSearch;
+import io.revtree.index.HistoryIndex;
+import io.revtree.log.Blame;
+import io.revtree.log.LogSearch;
 import io.revtree.repository.Repository;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
@@ -23,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigSnapshot extends AbstractConfigView {
 
     private final Repository repository;
+    private final HistoryIndex index;
     private final CommitObject commit;
     private final Tree tree;
 
-    ConfigSnapshot(Repository repository, CommitObject commit, Tree tree) {
+    ConfigSnapshot(Repository repository, HistoryIndex index, CommitObject commit, Tree tree) {
         this.repository = repository;
+        this.index = index;
         this.commit = commit;
         this.tree = tree;
     }
@@ -175,7 +178,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     private LogSearch search(LogQuery query) {
         String path = query.path();
-        return new LogSearch(upToDate(), query, path == null ? null : absolute(path), commit, tree);
+        return new LogSearch(upToDate(), index, query, path == null ? null : absolute(path), commit, tree);
     }
 
     /**
@@ -186,7 +189,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      *     ({@code config.log_level})
      */
     public SortedMap<String, Commit> blame(String path) {
-        return new Blame(upToDate(), absolute(path), false).of(commit, tree);
+        return new Blame(upToDate(), index, absolute(path), false).of(commit, tree);
     }
 
     /**
@@ -198,7 +201,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the commits of the node's own set fields, by the names that {@link #blame} uses
      */
     public SortedMap<String, Commit> firstParentBlame(String path) {
-        return new Blame(upToDate(), absolute(path), true).of(commit, tree);
+        return new Blame(upToDate(), index, absolute(path), true).of(commit, tree);
     }
 
     /** Returns the repository after reading which commits other processes pruned. */

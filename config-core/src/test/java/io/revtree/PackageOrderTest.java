@@ -33,6 +33,8 @@ class PackageOrderTest {
             "io.revtree.refs",
             "io.revtree.repository",
             "io.revtree.commit",
+            "io.revtree.index",
+            "io.revtree.log",
             "io.revtree.write",
             "io.revtree.gc",
             "io.revtree.watch",

@@ -55,6 +55,7 @@ public final class Branch {
     private final GroupCommit groupCommit;
     private final Publisher publisher;
     private final CommitReports reports;
+    private final CommitFollower follower;
     private final Hooks hooks;
     private final Checks checks;
     private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
@@ -65,7 +66,8 @@ public final class Branch {
      * @param value the value of its ref, which was just read
      * @throws RevisionNotFoundException if the branch does not exist any more
      */
-    Branch(Repository repository, String name, byte[] value) {
+    Branch(Repository repository, String name, byte[] value, CommitFollower follower) {
+        this.follower = follower;
         this.store = repository.store();
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
@@ -73,7 +75,7 @@ public final class Branch {
         this.drafter = new Drafter(repository, name, this::head, this::limited);
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
-        this.publisher = new Publisher(repository, name, headReader, groupCommit, listeners);
+        this.publisher = new Publisher(repository, name, headReader, groupCommit, listeners, follower);
         this.reports = new CommitReports(name, repository.settings().observer());
         this.checks = repository.checks();
         this.hooks = new Hooks(
@@ -200,7 +202,9 @@ public final class Branch {
                     // This commit has landed, was refused, or has failed.
                     case RETURN -> {
                         reports.ended(pending);
-                        return pending.outcome();
+                        Draft landed = pending.outcome();
+                        follower.returning(landed);
+                        return landed;
                     }
                 }
             }

@@ -25,9 +25,11 @@ public final class Branches {
     private static final int NAMES_SHOWN_MAX = 10;
 
     private final Repository repository;
+    private final CommitFollower follower;
     private final ConcurrentMap<String, Branch> open = new ConcurrentHashMap<>();
 
-    public Branches(Repository repository) {
+    public Branches(Repository repository, CommitFollower follower) {
+        this.follower = follower;
         this.repository = repository;
     }
 
@@ -59,7 +61,7 @@ public final class Branches {
                     "there is no branch '" + RefName.shown(name) + "'; there are " + names());
         }
         // Created outside of the map, which would block other branches while the store is read.
-        Branch opened = new Branch(repository, name, value);
+        Branch opened = new Branch(repository, name, value, follower);
         Branch before = open.putIfAbsent(name, opened);
         return before == null ? opened : before;
     }

@@ -32,6 +32,7 @@ final class Publisher {
     private final HeadReader headReader;
     private final GroupCommit groupCommit;
     private final List<BranchListener> listeners;
+    private final CommitFollower follower;
 
     /** Number of batches in a row that lost the head to other writers. */
     private final AtomicInteger losses = new AtomicInteger();
@@ -42,7 +43,9 @@ final class Publisher {
             String name,
             HeadReader headReader,
             GroupCommit groupCommit,
-            List<BranchListener> listeners) {
+            List<BranchListener> listeners,
+            CommitFollower follower) {
+        this.follower = follower;
         this.repository = repository;
         this.store = repository.store();
         this.name = name;
@@ -123,6 +126,7 @@ final class Publisher {
             for (PendingCommit pending : batch) {
                 Draft draft = pending.draft();
                 if (draft.moves()) {
+                    follower.landed(draft);
                     draft.batch().stored();
                     pending.attempt.landed(draft.base(), draft.next());
                     listeners.forEach(listener -> listener.landed(draft.next()));

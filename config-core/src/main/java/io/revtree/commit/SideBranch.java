@@ -96,7 +96,7 @@ public final class SideBranch {
                 continue;
             }
             try {
-                return new Branch(repository, name, value)
+                return new Branch(repository, name, value, CommitFollower.NONE)
                         .commit(newInfo(), head -> update(head, change.apply(head.tree())))
                         .next()
                         .tree();

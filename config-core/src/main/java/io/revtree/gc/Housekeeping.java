@@ -5,6 +5,7 @@ import io.revtree.Collected;
 import io.revtree.PruneProgress;
 import io.revtree.Pruned;
 import io.revtree.Retention;
+import io.revtree.index.HistoryIndex;
 import io.revtree.repository.Repository;
 import java.util.function.Consumer;
 
@@ -12,9 +13,11 @@ import java.util.function.Consumer;
 public final class Housekeeping {
 
     private final Repository repository;
+    private final HistoryIndex index;
 
-    public Housekeeping(Repository repository) {
+    public Housekeeping(Repository repository, HistoryIndex index) {
         this.repository = repository;
+        this.index = index;
     }
 
     /** Drops the commits that a retention does not keep. */
@@ -29,10 +32,13 @@ public final class Housekeeping {
         return new Pruner(repository, retention, progress).preview();
     }
 
-    /** Deletes unreachable objects. */
+    /** Deletes unreachable objects, and then brings the index of history up to date. */
     public Collected collectGarbage(CollectOptions options) {
         Collected result = new GarbageCollector(repository, options).run();
         repository.settings().observer().collected(result);
+        if (!options.dryRun()) {
+            index.complete();
+        }
         return result;
     }
 }

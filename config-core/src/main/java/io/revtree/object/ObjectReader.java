@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +45,7 @@ public final class ObjectReader {
      */
     public StoredObject read(BlobId id, ObjectKind kind) {
         byte[] known = ahead.remove(id);
-        return check(
-                id, kind, known != null ? known : store.readBlobs(List.of(id)).get(id));
+        return check(id, kind, known != null ? known : blobs(List.of(id)).get(id));
     }
 
     /**
@@ -108,7 +108,7 @@ public final class ObjectReader {
      * @throws CorruptObjectException if any of them is missing, damaged, or of another kind
      */
     public List<StoredObject> readAll(List<BlobId> ids, ObjectKind kind) {
-        Map<BlobId, byte[]> blobs = store.readBlobs(ids);
+        Map<BlobId, byte[]> blobs = blobs(ids);
         List<StoredObject> objects = new ArrayList<>(ids.size());
         for (BlobId id : ids) {
             objects.add(check(id, kind, blobs.get(id)));
@@ -126,8 +126,9 @@ public final class ObjectReader {
         if (held != null) {
             return held;
         }
+        StoredObject object = read(id, decoder.kind());
         misses.increment();
-        return cache.put(id, decoder.decode(read(id, decoder.kind())), decoder);
+        return cache.put(id, decoder.decode(object), decoder);
     }
 
     /**
@@ -148,8 +149,8 @@ public final class ObjectReader {
             }
             found.put(id, held);
         }
+        Map<BlobId, byte[]> blobs = absent.isEmpty() ? Map.of() : blobs(absent);
         misses.add(absent.size());
-        Map<BlobId, byte[]> blobs = absent.isEmpty() ? Map.of() : store.readBlobs(absent);
         for (BlobId id : absent) {
             try {
                 T value = decoder.decode(check(id, decoder.kind(), blobs.get(id)));
@@ -161,6 +162,27 @@ public final class ObjectReader {
         List<@Nullable Cached<T>> all = new ArrayList<>(ids.size());
         ids.forEach(id -> all.add(found.get(id)));
         return all;
+    }
+
+    /**
+     * Runs a read for each input. The reads share their calls to the store: hundreds of them need about as many calls as the
+     * longest one alone.
+     *
+     * @param read reads through this reader, has no other effect, and may be abandoned and run again several times
+     * @return the result for each input; null if its read met damage, or if the objects of all reads took too much memory. A caller
+     *     that needs such a result runs that read alone
+     */
+    public <T, R> List<@Nullable R> together(List<T> inputs, Function<T, R> read) {
+        return new JointReads(store).run(inputs, read);
+    }
+
+    /** Runs a read as far as the objects in memory allow; returns null if it would have to call the store. */
+    public <T, R> @Nullable R inMemory(T input, Function<T, R> read) {
+        return new JointReads(store).attempt(input, read);
+    }
+
+    private Map<BlobId, byte[]> blobs(List<BlobId> ids) {
+        return JointReads.blobs(store, ids);
     }
 
     /** Adds a new object to the cache after it was written to the store. */

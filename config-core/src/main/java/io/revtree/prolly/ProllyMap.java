@@ -109,20 +109,26 @@ public final class ProllyMap<V extends LeafValue<V>> {
 
     /** Returns the value of a key, or null if there is none. */
     public @Nullable V get(Key key) {
+        Chunk leaf = leafFor(key);
+        int found = leaf == null ? -1 : leaf.find(key);
+        return leaf == null || found < 0 ? null : loader.value(leaf, found);
+    }
+
+    /** Returns whether a key has a value, without reading that value. */
+    public boolean contains(Key key) {
+        Chunk leaf = leafFor(key);
+        return leaf != null && leaf.find(key) >= 0;
+    }
+
+    /** Returns the only leaf that can have a key; null if the key is behind all leaves. */
+    private @Nullable Chunk leafFor(Key key) {
         Chunk chunk = root();
-        if (chunk == null) {
-            return null;
-        }
-        while (chunk.level() > 0) {
+        while (chunk != null && chunk.level() > 0) {
             int found = chunk.search(key);
             int i = found < 0 ? -found - 1 : found;
-            if (i == chunk.count()) {
-                return null;
-            }
-            chunk = loader.child(chunk, i);
+            chunk = i == chunk.count() ? null : loader.child(chunk, i);
         }
-        int found = chunk.find(key);
-        return found < 0 ? null : loader.value(chunk, found);
+        return chunk;
     }
 
     /** Returns the number of smaller keys. */

@@ -39,7 +39,7 @@ class BranchMergeTest {
             .create(
                     TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE),
                     Voltha.newBuilder().setVersion("1").build());
-    private final Branches branches = new Branches(repository);
+    private final Branches branches = new Branches(repository, CommitFollower.NONE);
     private final Branch main = branches.open("main");
 
     @AfterEach

@@ -44,7 +44,7 @@ class BranchTest {
     private final FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
     private final Repository repository = new TreeOpener(store, Settings.standard())
             .create(TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE), Voltha.getDefaultInstance());
-    private final Branches branches = new Branches(repository);
+    private final Branches branches = new Branches(repository, CommitFollower.NONE);
     private final Branch main = branches.open("main");
 
     @AfterEach
@@ -135,7 +135,7 @@ class BranchTest {
 
     @Test
     void aRefreshThatReadAnOlderHeadDoesNotReplaceANewerOne() {
-        Branch other = new Branches(open(store, Settings.standard())).open("main");
+        Branch other = new Branches(open(store, Settings.standard()), CommitFollower.NONE).open("main");
         commit(other, "theirs");
         store.before(Call.READ_BLOBS, 1, () -> {
             commit(other, "more");
@@ -148,7 +148,8 @@ class BranchTest {
     @Test
     void anInterruptedLeaderStillFindsOutWhetherItsCommitLanded() {
         store.before(Call.PUBLISH, 1, () -> Thread.currentThread().interrupt());
-        Branch branch = new Branches(open(new InterruptibleStore(store), Settings.standard())).open("main");
+        Branch branch = new Branches(open(new InterruptibleStore(store), Settings.standard()), CommitFollower.NONE)
+                .open("main");
         CommitObject landed = commit(branch, "x");
         assertThat(Thread.interrupted()).as("the interrupt stays set").isTrue();
         assertThat(branch.refresh().commit().id()).isEqualTo(landed.id());
@@ -181,7 +182,7 @@ class BranchTest {
     @Test
     void aCommitThatAlwaysLosesTheHeadEndsAtItsTimeout() {
         Settings shortTimeout = Settings.standard().withCommitTimeout(Duration.ofMillis(50));
-        Branch branch = new Branches(open(store, shortTimeout)).open("main");
+        Branch branch = new Branches(open(store, shortTimeout), CommitFollower.NONE).open("main");
         AtomicInteger others = new AtomicInteger();
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         assertThatThrownBy(() -> branch.commit(info(), head -> {
@@ -247,7 +248,7 @@ class BranchTest {
     void aLeaderStopsRetryingAtTheCommitTimeout() {
         SlowFailingStore slow = new SlowFailingStore(store);
         Repository impatient = open(slow, Settings.standard().withCommitTimeout(Duration.ofMillis(50)));
-        Branch branch = new Branches(impatient).open("main");
+        Branch branch = new Branches(impatient, CommitFollower.NONE).open("main");
         assertThatThrownBy(() -> branch.commit(info(), head -> add(head, "a")))
                 .isInstanceOf(StoreUnavailableException.class)
                 .hasMessageContaining("no answer");

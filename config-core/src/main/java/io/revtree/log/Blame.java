@@ -1,17 +1,19 @@
-package io.revtree.repository;
+package io.revtree.log;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.history.CommitObject;
-import io.revtree.history.Commits;
+import io.revtree.index.HistoryIndex;
+import io.revtree.repository.Repository;
+import io.revtree.tree.ChangedPlaces;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.wire.Fields;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -19,13 +21,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the commit that last set each own field of a node, by walking back through history until all are found. A merge
+ * Finds the commit that last set each own field of a node, by going back through the commits that changed the node. A merge
  * commit did not set a field that one of its parents has with the same value; if both have it, the first parent is
  * followed. For a change by a pruned commit, the first commit after it that is kept is named.
+ * For a single use by one thread.
  */
 public final class Blame {
 
     private final Repository repository;
+    private final HistoryIndex.Reader index;
     private final ConfigPath path;
     private final boolean isFirstParent;
 
@@ -34,25 +38,21 @@ public final class Blame {
      *
      * @param isFirstParent whether only first parents are followed, so that a merge is named for the values it brought
      */
-    public Blame(Repository repository, ConfigPath path, boolean isFirstParent) {
+    public Blame(Repository repository, HistoryIndex index, ConfigPath path, boolean isFirstParent) {
+        this.index = index.reader();
         this.repository = repository;
         this.path = path;
         this.isFirstParent = isFirstParent;
     }
 
     /**
-     * Node as one commit has it, with the fields whose commit is not found yet.
+     * The search along one line of first parents.
      *
-     * @param node the node
-     * @param fields the names of the fields
+     * @param changes the commits further back that changed the own fields of the node
+     * @param node the node as the next of these commits has it
+     * @param fields the names of the fields whose commit is among them, or behind one of them that is a merge
      */
-    private record Open(Node node, SortedSet<String> fields) {
-
-        Open and(Open same) {
-            fields.addAll(same.fields);
-            return this;
-        }
-    }
+    private record Line(PathChanges changes, Node node, SortedSet<String> fields) {}
 
     /**
      * Returns the commit that set each field, by the name of the field. Unset fields are left out.
@@ -67,26 +67,34 @@ public final class Blame {
             tree.read(path, 0);
             return blame;
         }
-        NavigableMap<CommitObject, Open> open = new TreeMap<>(Commits.NEWEST_FIRST);
-        open.put(newest, new Open(node, fields(node)));
-        while (!open.isEmpty()) {
-            Map.Entry<CommitObject, Open> next = open.pollFirstEntry();
-            CommitObject commit = next.getKey();
-            SortedSet<String> left = next.getValue().fields();
+        Deque<Line> lines = new ArrayDeque<>(List.of(new Line(changes(newest, tree), node, fields(node))));
+        while (!lines.isEmpty()) {
+            Line line = lines.pop();
+            CommitObject commit = line.changes().next();
+            CommitObject firstParent = line.changes().parent();
             for (CommitObject parent : parents(commit)) {
-                Open before = left.isEmpty()
+                Node before = line.fields().isEmpty()
                         ? null
-                        : before(
-                                repository.ancestor(parent, tree),
-                                next.getValue().node(),
-                                left);
-                if (before != null) {
-                    open.merge(parent, before, Open::and);
+                        : repository.ancestor(parent, tree).find(path);
+                SortedSet<String> same = before == null ? new TreeSet<>() : takeSame(before, line);
+                if (before != null && !same.isEmpty()) {
+                    lines.push(new Line(
+                            parent.equals(firstParent) ? line.changes() : changes(parent, tree), before, same));
                 }
             }
-            left.forEach(field -> blame.put(field, commit.commit()));
+            line.fields().forEach(field -> blame.put(field, commit.commit()));
         }
         return blame;
+    }
+
+    /** Returns the commits along first parents that changed the own fields of the node. The last one has created it. */
+    private PathChanges changes(CommitObject from, Tree tree) {
+        Candidates candidates = new Candidates(repository, index, from, ChangedPlaces.affecting(tree, path, false));
+        return new PathChanges(repository, candidates, tree, Long.MIN_VALUE, (after, before) -> {
+            Node now = after.find(path);
+            Node earlier = before == null ? null : before.find(path);
+            return now != null && (earlier == null || !earlier.ownEquals(now));
+        });
     }
 
     private List<CommitObject> parents(CommitObject commit) {
@@ -97,20 +105,13 @@ public final class Blame {
         return first == null ? List.of() : List.of(first);
     }
 
-    /**
-     * Moves the fields that a parent has with the same values from {@code left} to the result; returns null if there
-     * are none.
-     */
-    private @Nullable Open before(Tree parent, Node node, SortedSet<String> left) {
-        Node before = parent.find(path);
-        if (before == null) {
-            return null;
-        }
-        List<String> changed = changed(before, node);
-        SortedSet<String> same = new TreeSet<>(left);
+    /** Takes the fields from a line that an earlier state of the node has with the same values. */
+    private static SortedSet<String> takeSame(Node before, Line line) {
+        List<String> changed = changed(before, line.node());
+        SortedSet<String> same = new TreeSet<>(line.fields());
         same.removeIf(field -> changed.stream().anyMatch(other -> within(other, field) || within(field, other)));
-        left.removeAll(same);
-        return same.isEmpty() ? null : new Open(before, same);
+        line.fields().removeAll(same);
+        return same;
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.revtree.repository;
+package io.revtree.log;
 
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
@@ -8,6 +8,8 @@ import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
+import io.revtree.index.HistoryIndex;
+import io.revtree.repository.Repository;
 import io.revtree.tree.Tree;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogSearch {
 
     private final Repository repository;
+    private final HistoryIndex index;
     private final Commits commits;
     private final LogQuery query;
     private final @Nullable ConfigPath path;
@@ -38,11 +41,18 @@ public final class LogSearch {
      * @param tree the tree of that commit, whose schema the path follows
      * @throws NodeNotFoundException if the schema does not know the path
      */
-    public LogSearch(Repository repository, LogQuery query, @Nullable ConfigPath path, CommitObject newest, Tree tree) {
+    public LogSearch(
+            Repository repository,
+            HistoryIndex index,
+            LogQuery query,
+            @Nullable ConfigPath path,
+            CommitObject newest,
+            Tree tree) {
         if (path != null) {
             tree.check(path);
         }
         this.repository = repository;
+        this.index = index;
         this.commits = repository.commits();
         this.query = query;
         this.path = path;
@@ -111,18 +121,16 @@ public final class LogSearch {
     private Stream<Commit> between(CommitObject first, @Nullable CommitObject end) {
         long oldestMicros = end == null ? sinceMicros : end.time();
         long endSequence = end == null ? -1 : end.sequence();
-        return candidates(first)
+        return candidates(first, oldestMicros)
                 .takeWhile(commit -> commit.time() >= oldestMicros && commit.sequence() > endSequence)
                 .filter(byAuthor())
                 .map(CommitObject::commit);
     }
 
-    private Stream<CommitObject> candidates(CommitObject first) {
-        if (path == null) {
-            return commits.firstParents(first);
-        }
-        Tree then = first.id().equals(newest.id()) ? tree : repository.ancestor(first, tree);
-        return new PathLog(repository, path).of(first, then);
+    private Stream<CommitObject> candidates(CommitObject first, long oldestMicros) {
+        return path == null
+                ? commits.firstParents(first)
+                : new PathLog(repository, index, path).of(first, tree, oldestMicros);
     }
 
     private Predicate<CommitObject> byAuthor() {

@@ -1,0 +1,14 @@
+package io.revtree.commit;
+
+/** Work that follows each commit of this process to a branch of users, such as the upkeep of an index. It throws nothing. */
+public interface CommitFollower {
+
+    /** Does nothing; for side branches. */
+    CommitFollower NONE = new CommitFollower() {};
+
+    /** Called when a draft has moved its branch, in the order of commits. Other commits wait, so it must not call the store. */
+    default void landed(Draft draft) {}
+
+    /** Called afterwards in the thread of that commit, before it returns. Other commits go on meanwhile. */
+    default void returning(Draft draft) {}
+}

@@ -1,0 +1,47 @@
+package io.revtree.log;
+
+import io.revtree.ConfigPath;
+import io.revtree.history.CommitObject;
+import io.revtree.history.Commits;
+import io.revtree.index.HistoryIndex;
+import io.revtree.repository.Repository;
+import io.revtree.tree.ChangedPlaces;
+import io.revtree.tree.Tree;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Log of one path: the commits along first parents whose subtree at the path differs from that of their first parent. A
+ * merge counts as one commit for everything that it brought. Where commits were pruned, the next one after them stands
+ * for them too.
+ */
+public final class PathLog {
+
+    private final Repository repository;
+    private final HistoryIndex index;
+    private final ConfigPath path;
+
+    /** Creates the log of a node or a container. */
+    public PathLog(Repository repository, HistoryIndex index, ConfigPath path) {
+        this.repository = repository;
+        this.index = index;
+        this.path = path;
+    }
+
+    /**
+     * Returns the commits that changed the path, newest first. They are read in batches as the stream asks for them.
+     *
+     * @param newest the commit to start at
+     * @param tree the tree of that commit, or of a descendant
+     * @param since the time of the oldest commit that is wanted, in microseconds since 1970
+     */
+    public Stream<CommitObject> of(CommitObject newest, Tree tree, long since) {
+        int[] hashes = ChangedPlaces.affecting(tree, path, true);
+        Candidates candidates = new Candidates(repository, index.reader(), newest, hashes);
+        return Commits.stream(new PathChanges(repository, candidates, tree, since, this::differs));
+    }
+
+    private boolean differs(Tree after, @Nullable Tree before) {
+        return before == null ? path.isRoot() || !after.isSameAt(path, after.emptied()) : !after.isSameAt(path, before);
+    }
+}
