@@ -9,6 +9,7 @@ import io.revtree.index.HistoryIndex;
 import io.revtree.index.SpanSizes;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.repository.HistorySearch;
+import io.revtree.repository.MetaRef;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Settings;
 import io.revtree.repository.Tags;
@@ -126,7 +127,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
-     * Copies a tree with all its history, branches and tags to an empty store. All ids stay the same, and each object
+     * Copies a tree with all its history, branches and tags to an empty store. All ids and the format version stay the same, and each object
      * is read back from the target. The source may be in use; the copy has its state at the beginning. Nobody else may
      * write to the target meanwhile. If the copy is interrupted, the next one between the same stores continues it;
      * until it is complete, the target holds no tree.
@@ -162,7 +163,33 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws NoTreeException if the store holds no tree
      */
     public static void compress(KvStore store, boolean compress) {
-        TreeOpener.compress(store, compress);
+        new MetaRef(store).compress(compress);
+    }
+
+    /**
+     * Returns the format version of a tree: 1, which every release reads, or 2, which has an index of history.
+     *
+     * @param store the store of the tree
+     * @return the version
+     * @throws NoTreeException if the store holds no tree
+     * @throws UnreadableTreeException if the tree has a version that this program does not know
+     */
+    public static int formatVersion(KvStore store) {
+        return new MetaRef(store).formatVersion();
+    }
+
+    /**
+     * Upgrades a tree to format version 2. No object and no id changes, and there is no way back. Programs of releases
+     * 0.1 and 0.2 cannot open the tree afterwards, so they must be restarted with the new library; until then, those
+     * that have it open may go on. Others may use the tree meanwhile, and a second call does no harm.
+     *
+     * @param store the store of the tree
+     * @return false if the tree had version 2 already
+     * @throws NoTreeException if the store holds no tree
+     */
+    public static boolean upgrade(KvStore store) {
+        boolean upgraded = new MetaRef(store).upgrade();
+        return upgraded;
     }
 
     /**
@@ -205,10 +232,23 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Verifies a store, and repairs what needs no other store: it deletes each damaged index, which writers then build
+     * again. Others may use the store meanwhile.
+     *
+     * @param damaged the store to repair
+     * @param progress called in this thread after every thousand objects or so; must be quick and not throw
+     * @return the faults that remain; the harmless ones are those of the deleted indexes
+     * @throws NoTreeException if the store holds no tree
+     */
+    public static Verification repairIndexes(KvStore damaged, Consumer<VerifyProgress> progress) {
+        return Verifier.repairDerived(damaged, progress);
+    }
+
+    /**
      * Replaces missing and damaged objects of a store by those of another store with the same tree, such as a copy or a
      * restored backup, and verifies the result. Each object is checked against its id before it is written, and read
      * back afterwards. A ref is replaced only if it cannot be read; the branch is then where the other store has it,
-     * which may be an older commit. Nobody else may write to the damaged store meanwhile.
+     * which may be an older commit. A damaged index is deleted. Nobody else may write to the damaged store meanwhile.
      *
      * @param damaged the store to repair
      * @param good another store with the same tree, which may be damaged itself
@@ -968,6 +1008,19 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder compress(boolean compress) {
             settings = settings.withCompress(compress);
+            return this;
+        }
+
+        /**
+         * Sets the format version, if the tree is created. The default is 2. Programs of releases 0.1 and 0.2 can only
+         * open version 1, which has no index of history. An existing tree keeps its version until
+         * {@link ConfigRoot#upgrade}.
+         *
+         * @param version 1 or 2
+         * @return this builder
+         */
+        public Builder formatVersion(int version) {
+            settings = settings.withFormatVersion(version);
             return this;
         }
 

@@ -13,15 +13,40 @@ import java.util.List;
  *     has it, which may be an older commit
  * @param harmComplete whether each fault has all affected commits; in a store with very many faults, only some are
  *     counted
+ * @param harmless one fault for each damaged index. Reads do without such an index and give the same answers, only more
+ *     slowly. A repair deletes it, and writers build it again. These faults are not counted in {@code whole}
  */
 public record Verification(
-        VerifyProgress whole, List<VerifyFault> faults, long repaired, List<String> takenRefs, boolean harmComplete) {
+        VerifyProgress whole,
+        List<VerifyFault> faults,
+        long repaired,
+        List<String> takenRefs,
+        boolean harmComplete,
+        List<VerifyFault> harmless) {
 
     /** Greatest number of faults in the list. */
     public static final int FAULTS_MAX = 1000;
 
     /**
-     * Returns whether no faults are left, perhaps after a repair.
+     * Creates a result without harmless faults.
+     *
+     * @param whole totals of what was read, and of the faults
+     * @param faults the faults in the order in which they were found
+     * @param repaired objects and refs that were taken from the other store
+     * @param takenRefs names of the refs among them
+     * @param harmComplete whether each fault has all affected commits
+     */
+    public Verification(
+            VerifyProgress whole,
+            List<VerifyFault> faults,
+            long repaired,
+            List<String> takenRefs,
+            boolean harmComplete) {
+        this(whole, faults, repaired, takenRefs, harmComplete, List.of());
+    }
+
+    /**
+     * Returns whether no faults are left, perhaps after a repair. Harmless ones do not count.
      *
      * @return whether the store is sound
      */

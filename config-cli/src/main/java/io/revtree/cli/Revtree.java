@@ -9,6 +9,7 @@ import io.revtree.cli.admin.PruneCommand;
 import io.revtree.cli.admin.SchemaCommand;
 import io.revtree.cli.admin.ServeCommand;
 import io.revtree.cli.admin.TokenCommand;
+import io.revtree.cli.admin.UpgradeCommand;
 import io.revtree.cli.admin.VerifyCommand;
 import io.revtree.cli.command.Program;
 import io.revtree.cli.completion.CompleteCommand;
@@ -110,6 +111,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("verify", VerifyCommand.class);
         COMMANDS.put("schema", SchemaCommand.class);
         COMMANDS.put("compress", CompressCommand.class);
+        COMMANDS.put("upgrade", UpgradeCommand.class);
         COMMANDS.put("demo", DemoCommand.class);
         COMMANDS.put("completion", CompletionCommand.class);
         COMMANDS.put(CompleteCommand.NAME, CompleteCommand.class);

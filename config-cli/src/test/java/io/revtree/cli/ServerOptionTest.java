@@ -152,6 +152,7 @@ class ServerOptionTest {
                 "gc",
                 "verify",
                 "compress",
+                "upgrade",
                 "serve --listen 0"
             })
     void aCommandThatNeedsTheStoreSaysSo(String command) {

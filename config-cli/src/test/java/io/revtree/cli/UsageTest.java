@@ -51,6 +51,7 @@ class UsageTest {
                 "verify",
                 "schema",
                 "compress",
+                "upgrade",
                 "demo",
                 "completion"
             })

@@ -60,6 +60,7 @@ class ShellParityTest {
             "gc",
             "verify",
             "compress",
+            "upgrade",
             "demo",
             "completion",
             "help");

@@ -16,6 +16,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.StoreMoment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *       not lead to, and it writes them after the moment.
  *   <li>It lists the refs until two listings agree. The ref {@code gc} announces this, so that nobody can remove a
  *       ref unnoticed. These refs, with {@code shallow} as it was in the same listing, determine what is kept.
- *   <li>It marks all objects that these refs lead to.
+ *   <li>It marks all objects that these refs lead to. A derived side branch that is damaged is deleted instead.
  *   <li>It deletes the objects that are not marked and were last written before the moment.
  * </ol>
  *
@@ -48,6 +49,7 @@ final class GarbageCollector {
     private final KvStore store;
     private final CollectOptions options;
     private final Throttle throttle;
+    private final DerivedBranches derived;
     private long marked;
     private long scanned;
     private long garbage;
@@ -59,6 +61,7 @@ final class GarbageCollector {
         this.store = repository.store();
         this.options = options;
         this.throttle = new Throttle(options.objectsPerSecondMax());
+        this.derived = new DerivedBranches(store, options.dryRun());
     }
 
     /**
@@ -74,6 +77,7 @@ final class GarbageCollector {
         if (options.dryRun()) {
             sweep(markForDryRun(), null);
         } else {
+            derived.deleteUndecodable();
             CollectionEpochs epochs = new CollectionEpochs(store);
             StoreMoment moment = store.moment();
             long epoch = epochs.next();
@@ -124,19 +128,26 @@ final class GarbageCollector {
 
     private MarkSet mark(RefSnapshot roots) {
         byte[] shallow = roots.value(HistoryCutsRef.REF);
-        Marker marker = new Marker(store, throttle, count -> {
-            marked = count;
-            reportProgress();
-        });
+        Commits history = repository.commits().by(repository.cutsRef().of(shallow));
+        Marker marker = derived.mark(roots, history, this::newMarker);
         BlobId cuts = HistoryCutsRef.object(shallow);
         if (cuts != null) {
             marker.object(cuts);
         }
-        Commits history = repository.commits().by(repository.cutsRef().of(shallow));
-        marker.commits(history, roots.all());
-        MarkSet marks = marker.commitsIfReadable(history, roots.pending());
+        Set<BlobId> valid = roots.all();
+        Set<BlobId> pending = roots.pending();
+        roots.sideHeads().values().forEach(head -> (head.isPending() ? pending : valid).add(head.commit()));
+        marker.commits(history, valid);
+        MarkSet marks = marker.commitsIfReadable(history, pending);
         marked = marks.size();
         return marks;
+    }
+
+    private Marker newMarker() {
+        return new Marker(store, throttle, count -> {
+            marked = count;
+            reportProgress();
+        });
     }
 
     /** Scans all objects and deletes those without a mark. If {@code moment} is null, it only counts them. */

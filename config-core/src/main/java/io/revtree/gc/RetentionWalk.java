@@ -141,8 +141,25 @@ final class RetentionWalk {
             cut.others.remove(cut.line);
             all.add(new HistoryCuts.Cut(commit, cut.sequence, cut.line, List.copyOf(cut.others), cut.broughtBack));
         });
+        Set<BlobId> decided = new HashSet<>();
+        all.forEach(cut -> decided.add(cut.commit()));
+        oldCuts.all().stream()
+                .filter(cut -> !decided.contains(cut.commit()) && isSide(cut.commit()))
+                .forEach(all::add);
         cuts = new HistoryCuts(all);
         return this;
+    }
+
+    /**
+     * Returns whether a commit of a side branch has this id. A prune of release 0.2 cuts side branches too, and its
+     * cuts have to stay for as long as their commits do, because the parents may be gone.
+     */
+    private boolean isSide(BlobId id) {
+        try {
+            return history.read(id).isSide();
+        } catch (CorruptObjectException e) {
+            return false;
+        }
     }
 
     /** Returns the cuts that the selection needs. */
@@ -192,7 +209,7 @@ final class RetentionWalk {
             inherited.isReachable = true;
         }
         for (BlobId pending : roots.pending()) {
-            if (isWhole(pending)) {
+            if (isWhole(pending) && !history.read(pending).isSide()) {
                 inherited(history.read(pending)).mustKeep = true;
             }
         }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decoded refs of a store as one listing returned them: the commits that they keep, and those that pending refs may
  * come to name. Immutable.
+ *
+ * <p>Side branches appear only in {@link #sideHeads} and {@link #value}. A side tag counts as any other tag, because it
+ * holds a commit of the users' history, which prunes have to keep whole.
  */
 public final class RefSnapshot {
 
@@ -33,7 +36,7 @@ public final class RefSnapshot {
         this.listing = listing;
         this.refs = listing.values();
         refs.forEach((ref, value) -> {
-            if (ref.startsWith(HeadRef.PREFIX)) {
+            if (SideRefs.isUsersHead(ref)) {
                 heads.put(ref, HeadRef.parse(ref, value));
             } else if (ref.startsWith(TagRef.PREFIX)) {
                 tags.put(ref, TagRef.parse(ref, value));
@@ -126,6 +129,17 @@ public final class RefSnapshot {
         Map<String, HeadRef> valid = new TreeMap<>(heads);
         valid.values().removeIf(HeadRef::isPending);
         return valid;
+    }
+
+    /** Returns the side branches that are not derived, by ref, also pending ones. */
+    public Map<String, HeadRef> sideHeads() {
+        Map<String, HeadRef> side = new TreeMap<>();
+        refs.forEach((ref, value) -> {
+            if (SideRefs.isSideHead(ref) && !SideRefs.isDerived(ref)) {
+                side.put(ref, HeadRef.parse(ref, value));
+            }
+        });
+        return side;
     }
 
     /** Returns the value of a ref; null if there was none. */

@@ -1,5 +1,6 @@
 package io.revtree.refs;
 
+import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.history.CommitObject;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parser of revisions: a branch, a tag, a commit id or its first digits, tried in this order. {@code ~n} after any of
- * them means its n-th ancestor along first parents.
+ * them means its n-th ancestor along first parents. The id of a side commit is not a revision.
  *
  * <p>The first digits of an id are looked up among the ids of everything in the store. That takes one pass, which reads
  * only the few objects whose ids begin that way. Walking all commits would read each of them, one after the other. The
@@ -114,7 +115,7 @@ public final class RevisionParser {
         Collection<BlobId> ids = digits.length() == 2 * BlobId.BYTES ? List.of(BlobId.parse(digits)) : idsLike(digits);
         List<BlobId> found = new ArrayList<>();
         for (Map.Entry<BlobId, byte[]> blob : store.readBlobs(ids).entrySet()) {
-            if (ObjectReader.mayBe(ObjectKind.COMMIT, blob.getValue())) {
+            if (ObjectReader.mayBe(ObjectKind.COMMIT, blob.getValue()) && !isSide(blob.getKey(), blob.getValue())) {
                 found.add(blob.getKey());
             }
         }
@@ -132,6 +133,17 @@ public final class RevisionParser {
             throw new RevisionNotFoundException("no commit has an id that begins with " + digits);
         }
         return commits.read(found.get(0));
+    }
+
+    /** Returns whether an object is a commit of a side branch; false if it is damaged, which reading it reports. */
+    private boolean isSide(BlobId id, byte[] stored) {
+        try {
+            return CommitObject.DECODER
+                    .decode(new ObjectReader(store, 0).check(id, ObjectKind.COMMIT, stored))
+                    .isSide();
+        } catch (CorruptObjectException e) {
+            return false;
+        }
     }
 
     private Collection<BlobId> idsLike(String digits) {

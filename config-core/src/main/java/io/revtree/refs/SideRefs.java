@@ -1,6 +1,6 @@
 package io.revtree.refs;
 
-import java.util.Set;
+import java.util.List;
 
 /**
  * Names of the refs that keep Revtree's own records: {@code heads/~NAME} and {@code tags/~NAME}. No user can give such
@@ -16,17 +16,29 @@ public final class SideRefs {
     /** Prefix of the refs of side branches. */
     public static final String HEADS = HeadRef.PREFIX + MARK;
 
+    /** Refs of the derived side branches, which can be computed again from the users' branches. */
+    public static final List<String> DERIVED = List.of(HeadRef.PREFIX + HISTORY);
+
     private static final String TAGS = TagRef.PREFIX + MARK;
-    private static final Set<String> DERIVED = Set.of(HeadRef.PREFIX + HISTORY);
 
     private SideRefs() {}
 
     /** Returns whether a ref is that of a side branch, or a tag that holds a commit for one. */
     public static boolean isSide(String ref) {
-        return ref.startsWith(HEADS) || ref.startsWith(TAGS);
+        return isSideHead(ref) || ref.startsWith(TAGS);
     }
 
-    /** Returns whether a ref is that of a side branch that can be computed again, and so may be deleted at any time. */
+    /** Returns whether a ref is that of a side branch. */
+    public static boolean isSideHead(String ref) {
+        return ref.startsWith(HEADS);
+    }
+
+    /** Returns whether a ref is that of a users' branch. */
+    public static boolean isUsersHead(String ref) {
+        return ref.startsWith(HeadRef.PREFIX) && !isSideHead(ref);
+    }
+
+    /** Returns whether a ref is that of a side branch that is derived, and so may be deleted at any time. */
     public static boolean isDerived(String ref) {
         return DERIVED.contains(ref);
     }

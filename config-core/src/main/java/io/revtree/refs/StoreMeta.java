@@ -58,9 +58,7 @@ public record StoreMeta(
             throw new UnreadableTreeException("the ref meta of this store is not that of a tree");
         }
         if (meta.getFormatVersion() < VERSION_FIRST || meta.getFormatVersion() > VERSION_NEWEST) {
-            throw new UnreadableTreeException("the tree has format " + Integer.toUnsignedString(meta.getFormatVersion())
-                    + ", this program reads formats " + VERSION_FIRST + " to " + VERSION_NEWEST
-                    + "; use a newer version of the program");
+            throw unknownVersion(meta);
         }
         if (!meta.getHash().equals(HASH)) {
             throw new UnreadableTreeException("the tree is hashed with '" + meta.getHash() + "', this program knows "
@@ -81,6 +79,28 @@ public record StoreMeta(
                 RefValues.id(REF, meta.getFirstCommit()),
                 meta.getFirstBranch(),
                 meta.getCodec() == CODEC_ZSTD);
+    }
+
+    /**
+     * Checks that a value, which may be damaged, is not that of a tree with a newer format version.
+     *
+     * @throws UnreadableTreeException if it is
+     */
+    public static void checkNotNewer(byte[] value) {
+        try {
+            RefProtos.Meta meta = RefProtos.Meta.parseFrom(value);
+            if (meta.getMagic().equals(MAGIC) && meta.getFormatVersion() > VERSION_NEWEST) {
+                throw unknownVersion(meta);
+            }
+        } catch (InvalidProtocolBufferException e) {
+            // The value is damaged, and has no version.
+        }
+    }
+
+    private static UnreadableTreeException unknownVersion(RefProtos.Meta meta) {
+        return new UnreadableTreeException("the tree has format " + Integer.toUnsignedString(meta.getFormatVersion())
+                + ", this program reads formats " + VERSION_FIRST + " to " + VERSION_NEWEST
+                + "; use a newer version of the program");
     }
 
     private static ChunkRules rules(RefProtos.Meta meta) {

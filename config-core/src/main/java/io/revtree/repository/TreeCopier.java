@@ -8,9 +8,11 @@ import io.revtree.TreeExistsException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectReader;
+import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefSnapshot;
 import io.revtree.refs.RefWriter;
+import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.store.BlobId;
@@ -30,8 +32,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a tree with its whole history from one store to another. Ids stay the same. Each object is checked against its
@@ -43,6 +47,8 @@ import java.util.stream.Stream;
  * being written at that time, of which any part may be missing. Its ids are in the target's ref {@code copying}, which
  * is set before each batch is written, and the second copy begins by writing that batch again. The refs follow after
  * the last object, with {@code meta} at the very end: until then, the target counts as holding no tree.
+ *
+ * <p>Side branches are copied too, except for a derived one that cannot be read.
  *
  * <p>Memory is bounded. A line of commits is as deep as it is long, so the walk forgets the top of its path when the
  * path takes too much memory, and starts at the top again once the deep end is copied.
@@ -122,7 +128,7 @@ public final class TreeCopier {
         if (meta == null) {
             throw new NoTreeException("the store to copy from holds no tree");
         }
-        StoreMeta source = StoreMeta.parse(meta);
+        StoreMeta source = StoreMeta.parse(new MetaRef(from).checked(meta));
         checkNoTree();
         byte[] unfinished = to.readRef(REF);
         if (unfinished == null) {
@@ -130,20 +136,32 @@ public final class TreeCopier {
         } else {
             repeat(unfinished);
         }
-        copyAll(source);
-        place(StoreMeta.REF, meta);
+        boolean hasSideBranches = copyAll(source);
+        // A tree that is upgraded during its copy may have side branches in it.
+        place(StoreMeta.REF, hasSideBranches ? StoreMeta.withFormatVersion(meta, StoreMeta.VERSION_NEWEST) : meta);
         names.delete(REF);
         return new CopyProgress(written, found, bytes);
     }
 
-    private void copyAll(StoreMeta source) {
+    /** Copies all objects, and all refs but {@code meta}; returns whether there are side branches among them. */
+    private boolean copyAll(StoreMeta source) {
         RefSnapshot refs = RefSnapshot.settled(from);
         byte[] shallow = refs.value(HistoryCutsRef.REF);
+        Map<String, HeadRef> heads = new TreeMap<>(refs.sideHeads());
+        heads.values().removeIf(HeadRef::isPending);
+        heads.putAll(refs.heads());
         try {
             BlobId object = HistoryCutsRef.object(shallow);
             cuts = new HistoryCutsRef(from, new ObjectReader(from, 0)).of(shallow);
+            // These come first, because their states soon become garbage in the source.
+            for (String ref : SideRefs.DERIVED) {
+                HeadRef head = copyDerived(ref, refs.value(ref));
+                if (head != null) {
+                    heads.put(ref, head);
+                }
+            }
             Set<BlobId> roots = new LinkedHashSet<>(refs.tagged());
-            refs.heads().values().forEach(head -> roots.add(head.commit()));
+            heads.values().forEach(head -> roots.add(head.commit()));
             if (refs.heads().isEmpty()) {
                 roots.add(source.firstCommit());
             }
@@ -160,12 +178,41 @@ public final class TreeCopier {
             throw e;
         }
         write();
+        removeSideRefs();
         // There has been no collection in the target yet, so its epochs start from 0.
-        refs.heads().forEach((ref, head) -> place(ref, head.inEpoch(0).value()));
+        heads.forEach((ref, head) -> place(ref, head.inEpoch(0).value()));
         refs.tags().forEach((ref, commit) -> place(ref, TagRef.valid(commit).value()));
         if (HistoryCutsRef.object(shallow) != null) {
             place(HistoryCutsRef.REF, HistoryCutsRef.inEpoch(shallow, 0));
         }
+        return heads.keySet().stream().anyMatch(SideRefs::isSideHead);
+    }
+
+    /** Copies the objects of a derived side branch; returns null if it does not exist, or cannot be read. */
+    private @Nullable HeadRef copyDerived(String ref, byte @Nullable [] value) {
+        try {
+            HeadRef head = value == null ? null : HeadRef.parse(ref, value);
+            if (head == null || head.isPending()) {
+                return null;
+            }
+            copy(head.commit());
+            return head;
+        } catch (CorruptObjectException e) {
+            // The objects that were copied are complete. If the target has lost some, the next write reports that.
+            stack.clear();
+            stackBytes = 0;
+            return null;
+        }
+    }
+
+    /** Deletes the side refs of an unfinished copy, whose source may have had other ones, or another format version. */
+    private void removeSideRefs() {
+        to.listRefs("").forEach((ref, value) -> {
+            if (SideRefs.isSide(ref)) {
+                checkNoTree();
+                boolean unused = names.move(ref, value, null);
+            }
+        });
     }
 
     /**

@@ -19,6 +19,7 @@ import io.revtree.refs.HeadRef;
 import io.revtree.refs.ProtobufVersion;
 import io.revtree.refs.RefName;
 import io.revtree.refs.RefWriter;
+import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
@@ -30,7 +31,6 @@ import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -99,43 +99,23 @@ public final class TreeOpener {
         if (value == null) {
             throw new NoTreeException("the store holds no tree; create one, or open it with an initial message");
         }
-        return repository(StoreMeta.parse(value), schema);
+        return repository(existing(value), schema);
     }
 
     /** Opens the existing tree, or creates one. */
     public Repository open(TreeSchema schema, Message initial) {
         byte[] value = store.readRef(StoreMeta.REF);
-        StoreMeta meta = value == null ? tryCreate(schema, initial) : StoreMeta.parse(value);
+        StoreMeta meta = value == null ? tryCreate(schema, initial) : existing(value);
         return meta == null ? load(schema) : repository(meta, schema);
     }
 
-    /**
-     * Switches compression of new objects on or off, for every process that opens the tree from now on.
-     *
-     * @throws NoTreeException if the store holds no tree
-     */
-    public static void compress(KvStore store, boolean compress) {
-        Retries tries = new Retries(TRIES_MAX);
-        while (tries.next()) {
-            byte[] value = store.readRef(StoreMeta.REF);
-            if (value == null) {
-                throw new NoTreeException("the store holds no tree");
-            }
-            byte[] next = StoreMeta.withCompression(value, compress);
-            try {
-                if (Arrays.equals(value, next) || store.compareAndSetRef(StoreMeta.REF, value, next)) {
-                    return;
-                }
-            } catch (UnknownOutcomeException e) {
-                // The next read shows whether it landed.
-            }
-        }
-        throw new ContentionException("others keep changing the ref meta, or the store does not answer; try again");
+    private StoreMeta existing(byte[] value) {
+        return StoreMeta.parse(new MetaRef(store).checked(value));
     }
 
     private Repository repository(StoreMeta meta, @Nullable TreeSchema schema) {
         byte[] head = head();
-        if (head == null && store.listRefs(HeadRef.PREFIX).isEmpty()) {
+        if (head == null && someHead() == null) {
             CommitObject first =
                     reader.load(meta.firstCommit(), CommitObject.DECODER).value();
             new RefWriter(store)
@@ -166,12 +146,19 @@ public final class TreeOpener {
 
     /** Returns the newest commit of the branch to open, or of another one if that branch does not exist. */
     private BlobId someCommit(StoreMeta meta, byte @Nullable [] own) {
-        Map<String, byte[]> heads =
-                own == null ? store.listRefs(HeadRef.PREFIX) : Map.of(HeadRef.PREFIX + settings.branch(), own);
-        return heads.entrySet().stream()
-                .findFirst()
-                .map(head -> HeadRef.parse(head.getKey(), head.getValue()).commit())
-                .orElse(meta.firstCommit());
+        HeadRef head = own == null ? someHead() : HeadRef.parse(HeadRef.PREFIX + settings.branch(), own);
+        return head == null ? meta.firstCommit() : head.commit();
+    }
+
+    /** Returns the head of any users' branch, a pending one only if there is no other; null if there is none. */
+    private @Nullable HeadRef someHead() {
+        HeadRef found = null;
+        for (Map.Entry<String, byte[]> ref : store.listRefs(HeadRef.PREFIX).entrySet()) {
+            if (SideRefs.isUsersHead(ref.getKey()) && (found == null || found.isPending())) {
+                found = HeadRef.parse(ref.getKey(), ref.getValue());
+            }
+        }
+        return found;
     }
 
     /** Performs step 1 of creating a tree; returns null if another process was first. */

@@ -130,7 +130,9 @@ final class CommitWalk {
                 int faultSet = faults.sets()
                         .union(ownFaults[i], faults.sets().union(treeFaults[i], schemas.faultSet(commit.schema())));
                 faults.sets().addCommit(faultSet, commit);
-                faults.countCommit();
+                if (!commit.isSide()) {
+                    faults.countCommit();
+                }
             }
         }
     }

@@ -9,6 +9,8 @@ import io.revtree.refs.ExpiringRef;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefWriter;
+import io.revtree.refs.SideRefs;
+import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -162,7 +164,7 @@ final class Repairer {
     }
 
     /** Returns the value that a ref of the other store has to have here; null if it is pending or cannot be read. */
-    private static byte @Nullable [] valueHere(String name, byte[] value) {
+    private byte @Nullable [] valueHere(String name, byte[] value) {
         try {
             if (name.startsWith(HeadRef.PREFIX)) {
                 HeadRef head = HeadRef.parse(name, value);
@@ -174,6 +176,9 @@ final class Repairer {
             }
             if (name.startsWith(ExpiringRef.PREFIX)) {
                 return ExpiringRef.parse(name, value).pending() ? null : value;
+            }
+            if (name.equals(StoreMeta.REF) && !damaged.listRefs(SideRefs.HEADS).isEmpty()) {
+                return StoreMeta.withFormatVersion(value, StoreMeta.VERSION_NEWEST); // the other may predate an upgrade
             }
             return name.equals(HistoryCutsRef.REF) ? HistoryCutsRef.takenOver(value) : value;
         } catch (CorruptObjectException e) {

@@ -18,6 +18,7 @@ import io.revtree.refs.RefName;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
+import io.revtree.repository.MetaRef;
 import io.revtree.repository.TreeCopier;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -67,10 +68,19 @@ public final class Verifier {
      * @throws NoTreeException if the store holds no tree
      */
     public static Verification verify(KvStore store, Consumer<VerifyProgress> progress) {
+        return verify(store, false, progress);
+    }
+
+    /** Verifies a store, and deletes the derived side branches that are damaged. Others may use the store meanwhile. */
+    public static Verification repairDerived(KvStore store, Consumer<VerifyProgress> progress) {
+        return verify(store, true, progress);
+    }
+
+    private static Verification verify(KvStore store, boolean deletesDerived, Consumer<VerifyProgress> progress) {
         Set<List<@Nullable String>> before = Set.of();
         for (int i = 0; i < TRIES_MAX; i++) {
             RefListing refs = RefListing.read(store);
-            Verification found = new Verifier(store, null, progress).run(refs);
+            Verification found = new Verifier(store, null, progress).run(refs, deletesDerived);
             if (found.isSound() || !refs.mayBeCollected(store)) {
                 return found;
             }
@@ -90,7 +100,7 @@ public final class Verifier {
      * Verifies a store and repairs it from another store of the same tree.
      *
      * @throws NoTreeException if the other store holds no tree
-     * @throws UnreadableTreeException if the other store holds another tree
+     * @throws UnreadableTreeException if the other store holds another tree, or this one a tree of a newer format
      */
     public static Verification repair(KvStore store, KvStore good, Consumer<VerifyProgress> progress) {
         byte[] own = store.readRef(StoreMeta.REF);
@@ -99,12 +109,15 @@ public final class Verifier {
             throw new NoTreeException("the store to repair from holds no tree");
         }
         String otherId = StoreMeta.parse(other).storeId();
+        if (own != null) {
+            StoreMeta.checkNotNewer(own); // taking the other value would set the format version back
+        }
         StoreMeta meta = own == null ? null : readable(own);
         if (meta != null && !meta.storeId().equals(otherId)) {
             throw new UnreadableTreeException("the store to repair from holds another tree: its store id is " + otherId
                     + ", not " + meta.storeId() + "; name a copy of this tree");
         }
-        return new Verifier(store, new Repairer(store, good), progress).run(RefListing.read(store));
+        return new Verifier(store, new Repairer(store, good), progress).run(RefListing.read(store), true);
     }
 
     /** Returns what {@link #repair} would find and repair, and writes nothing. */
@@ -120,7 +133,7 @@ public final class Verifier {
         }
     }
 
-    private Verification run(RefListing listing) {
+    private Verification run(RefListing listing, boolean deletesDerived) {
         Map<String, byte[]> refs = listing.values();
         // Read after the others, because a collection moves this ref before it rewrites any other.
         byte[] epoch = store.readRef(CollectionEpochs.REF);
@@ -130,17 +143,21 @@ public final class Verifier {
         CommitWalk commits = new CommitWalk(objects, checked, faults, cuts, rules);
         boolean hasHead = false;
         for (Map.Entry<String, byte[]> ref : refs.entrySet()) {
-            hasHead |= ref.getKey().startsWith(HeadRef.PREFIX);
-            ref(ref.getKey(), ref.getValue(), commits);
+            hasHead |= SideRefs.isUsersHead(ref.getKey());
+            if (!SideRefs.isDerived(ref.getKey())) {
+                ref(ref.getKey(), ref.getValue(), commits);
+            }
         }
         checkEpoch(epoch);
         if (meta != null && cuts.isEmpty()) {
             commits.addFirst(meta.firstCommit(), !hasHead);
         }
         commits.run();
-        return repairer == null
+        Verification found = repairer == null
                 ? faults.result(0, List.of())
                 : faults.result(repairer.repaired(), repairer.takenRefs());
+        // Without meta, the tree may be of a format in which these branches mean something else.
+        return rules == null ? found : new DerivedCheck(store, cuts, rules).addTo(found, deletesDerived);
     }
 
     /**
@@ -161,7 +178,9 @@ public final class Verifier {
             if (value == null) {
                 throw new CorruptObjectException("the ref meta is missing");
             }
-            return StoreMeta.parse(value);
+            StoreMeta meta = StoreMeta.parse(value);
+            checkVersion(value);
+            return meta;
         } catch (CorruptObjectException | UnreadableTreeException e) {
             byte[] repaired = repairRef(StoreMeta.REF, value);
             if (repaired != null) {
@@ -174,6 +193,14 @@ public final class Verifier {
                             + "; without it only hashes and links can be checked, not the schema and the boundaries of"
                             + " chunks");
             return null;
+        }
+    }
+
+    private void checkVersion(byte[] meta) {
+        try {
+            var unused = new MetaRef(store).checked(meta);
+        } catch (UnreadableTreeException e) {
+            var unused = faults.add(null, null, String.valueOf(e.getMessage()));
         }
     }
 

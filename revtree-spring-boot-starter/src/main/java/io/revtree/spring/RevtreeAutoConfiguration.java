@@ -57,7 +57,8 @@ public final class RevtreeAutoConfiguration {
                     "revtree.root-type is not set; write the name of the class that protoc generated for the root of"
                             + " the tree");
         }
-        ConfigRoot.Builder builder = ConfigRoot.builder(store).follow(properties.follow());
+        ConfigRoot.Builder builder =
+                ConfigRoot.builder(store).follow(properties.follow()).formatVersion(properties.formatVersion());
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {

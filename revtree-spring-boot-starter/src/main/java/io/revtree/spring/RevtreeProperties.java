@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -14,6 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param author author of commits that name no other; by default the name of the application
  * @param follow whether reads show the commits of other processes without a refresh
  * @param retention which old commits are kept
+ * @param formatVersion format version of the tree if the application creates it; 1 if programs of releases 0.1 and 0.2 must open it too
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -21,7 +23,30 @@ public record RevtreeProperties(
         @Nullable Class<? extends Message> rootType,
         @Nullable String author,
         @DefaultValue("true") boolean follow,
-        @DefaultValue Retention retention) {
+        @DefaultValue Retention retention,
+        @DefaultValue("2") int formatVersion) {
+
+    /** Creates the properties. */
+    @ConstructorBinding
+    public RevtreeProperties {}
+
+    /**
+     * Creates the properties with the default format version.
+     *
+     * @param url URL of the store
+     * @param rootType generated class of the tree's root message
+     * @param author author of commits that name no other
+     * @param follow whether reads show the commits of other processes without a refresh
+     * @param retention which old commits are kept
+     */
+    public RevtreeProperties(
+            @Nullable String url,
+            @Nullable Class<? extends Message> rootType,
+            @Nullable String author,
+            boolean follow,
+            Retention retention) {
+        this(url, rootType, author, follow, retention, 2);
+    }
 
     /**
      * Retention policy for old commits. Without {@code commits} and {@code age}, nothing is pruned.

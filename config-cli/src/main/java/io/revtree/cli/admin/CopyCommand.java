@@ -57,12 +57,19 @@ public final class CopyCommand extends Subcommand {
                     new ProgressPrinter<>(
                             terminal,
                             progress -> progress.written() + " objects copied, " + (progress.bytes() >> 20) + " MiB"));
-            int branches = target.listRefs("heads/").size();
-            int tags = target.listRefs("tags/").size();
+            long branches = count(target, "heads/");
+            long tags = count(target, "tags/");
             out.line(Text.count(branches, "branch", "branches") + " and " + Text.count(tags, "tag", "tags") + ": "
                     + Text.count(copied.written(), "object", "objects") + ", "
                     + Text.count(copied.bytes(), "byte", "bytes")
                     + (copied.found() == 0 ? "" : ", in addition to those of an interrupted copy"));
         }
+    }
+
+    /** Counts the users' refs of a kind. Revtree's own have names that begin with a tilde. */
+    private static long count(KvStore store, String prefix) {
+        return store.listRefs(prefix).keySet().stream()
+                .filter(ref -> !ref.startsWith(prefix + "~"))
+                .count();
     }
 }

@@ -76,11 +76,21 @@ public final class InitCommand extends StoreCommand {
                     "Compress objects with zstd, each where that makes it smaller. Can be changed by revtree compress.")
     private boolean compress;
 
+    @Option(
+            names = "--format-version",
+            paramLabel = "N",
+            description = "1 for a tree that programs of releases 0.1 and 0.2 must open too; it has no index of history"
+                    + " until revtree upgrade. The default is 2.")
+    private int formatVersion = 2;
+
     @Mixin
     private Author author = new Author();
 
     @Override
     protected void run(Output out) {
+        if (formatVersion != 1 && formatVersion != 2) {
+            throw usage("--format-version is 1 or 2, not " + formatVersion);
+        }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
@@ -95,6 +105,7 @@ public final class InitCommand extends StoreCommand {
                         .author(author.name(terminal()))
                         .message(message)
                         .compress(compress)
+                        .formatVersion(formatVersion)
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             CommitId first = tree.head().commit().id();
             landed("the tree was created with commit " + first);

@@ -43,6 +43,12 @@ public final class VerifyCommand extends StoreCommand {
     private @Nullable String good;
 
     @Option(
+            names = "--repair",
+            description = "Delete a damaged index of history, which writers then build again. Other programs can use"
+                    + " the store meanwhile. --repair-from does this too.")
+    private boolean repairIndexes;
+
+    @Option(
             names = "--dry-run",
             description = "With --repair-from, write nothing, and print the refs and the number of objects to replace.")
     private boolean dryRun;
@@ -69,6 +75,8 @@ public final class VerifyCommand extends StoreCommand {
                 printHarmed(fault, out);
             }
         }
+        found.harmless()
+                .forEach(fault -> out.line(fault + "; this is harmless, since reads do without it, and " + remedy()));
         VerifyProgress total = found.whole();
         long unlisted = total.faults() - found.faults().size();
         if (unlisted > 0) {
@@ -77,7 +85,9 @@ public final class VerifyCommand extends StoreCommand {
         out.line(Text.count(total.commits(), "commit", "commits") + ", "
                 + Text.count(total.objects(), "object", "objects") + ", "
                 + Text.count(total.bytes(), "byte", "bytes") + ": "
-                + (found.isSound() ? "all is sound" : Text.count(total.faults(), "fault", "faults"))
+                + (found.isSound()
+                        ? found.harmless().isEmpty() ? "all is sound" : "all data is sound"
+                        : Text.count(total.faults(), "fault", "faults"))
                 + (good == null
                         ? ""
                         : "; " + found.repaired() + (dryRun ? " to repair, nothing was written" : " repaired")));
@@ -91,6 +101,13 @@ public final class VerifyCommand extends StoreCommand {
         }
     }
 
+    private String remedy() {
+        if (good == null && !repairIndexes) {
+            return "revtree verify --repair deletes it";
+        }
+        return dryRun ? "it would be deleted" : "it was deleted";
+    }
+
     private static void printHarmed(VerifyFault fault, Output out) {
         fault.harmed().forEach(commit -> out.line("  " + commit));
         long unlisted = fault.commits() - fault.harmed().size();
@@ -100,8 +117,8 @@ public final class VerifyCommand extends StoreCommand {
     }
 
     private Verification verify() {
-        try (KvStore store = KvStores.open(store().urlToRead())) {
-            return ConfigRoot.verify(store, progress());
+        try (KvStore store = KvStores.open(repairIndexes ? store().urlToWrite() : store().urlToRead())) {
+            return repairIndexes ? ConfigRoot.repairIndexes(store, progress()) : ConfigRoot.verify(store, progress());
         }
     }
 

@@ -1,0 +1,39 @@
+package io.revtree.cli.admin;
+
+import io.revtree.ConfigRoot;
+import io.revtree.cli.command.StoreCommand;
+import io.revtree.cli.terminal.Output;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code upgrade} command, which gives a tree the newest format version. */
+@Command(
+        name = "upgrade",
+        description = {
+            "Upgrade the tree to format version 2, which has an index of history.",
+            "No object and no id changes, and other programs can use the tree meanwhile. There is no way back: programs"
+                    + " of releases 0.1 and 0.2 cannot open the tree afterwards. Running the command again does no harm."
+        },
+        footer = {"", "Examples:", "  revtree upgrade --dry-run", "  revtree upgrade --store rocksdb:./inventory"})
+public final class UpgradeCommand extends StoreCommand {
+
+    @Option(names = "--dry-run", description = "Write nothing, and print the format version of the tree.")
+    private boolean dryRun;
+
+    @Override
+    protected void run(Output out) {
+        try (KvStore store = KvStores.open(dryRun ? store().urlToRead() : store().urlToWrite())) {
+            if (dryRun) {
+                out.line("the tree has format version " + ConfigRoot.formatVersion(store));
+            } else if (ConfigRoot.upgrade(store)) {
+                landed("the tree was upgraded");
+                out.line("the tree has format version 2 now; programs of releases 0.1 and 0.2 cannot open it any more,"
+                        + " and must be restarted with the new library");
+            } else {
+                out.line("the tree has format version 2 already");
+            }
+        }
+    }
+}

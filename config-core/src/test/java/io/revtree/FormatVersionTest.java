@@ -1,0 +1,226 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.commit.SideBranch;
+import io.revtree.refs.RefWriter;
+import io.revtree.refs.StoreMeta;
+import io.revtree.repository.Repository;
+import io.revtree.repository.Settings;
+import io.revtree.repository.TreeOpener;
+import io.revtree.sample.Note;
+import io.revtree.store.KvStore;
+import io.revtree.store.tck.FaultyStore;
+import io.revtree.store.tck.FaultyStore.Call;
+import io.revtree.store.tck.FaultyStore.Fault;
+import java.util.List;
+import java.util.Objects;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The format version of a tree: its choice, its upgrade, and its way through copies and repairs. */
+class FormatVersionTest {
+
+    private final FaultyStore store = FaultyStore.over(Sample.store(), 1);
+    private final KvStore other = Sample.store();
+
+    @AfterEach
+    void close() {
+        store.close();
+        other.close();
+    }
+
+    private void create(int version) {
+        ConfigRoot.builder(store).formatVersion(version).create(Sample.base()).close();
+    }
+
+    private Repository repository() {
+        return new TreeOpener(store, Settings.standard()).load(null);
+    }
+
+    private void writeSideBranch() {
+        new SideBranch(repository(), "~records", Note.getDefaultInstance())
+                .commit(tree -> tree.update(ConfigPath.ROOT, Sample.note("record"), false));
+    }
+
+    private byte[] meta() {
+        return Objects.requireNonNull(store.readRef(StoreMeta.REF));
+    }
+
+    private void setVersion(int version) {
+        new RefWriter(store).set(StoreMeta.REF, StoreMeta.withFormatVersion(meta(), version));
+    }
+
+    private void upgradeAndWriteSideBranch() {
+        ConfigRoot.upgrade(store);
+        writeSideBranch();
+    }
+
+    @Test
+    void aNewTreeHasVersionTwo() {
+        ConfigRoot.create(store, Sample.base()).close();
+
+        assertThat(ConfigRoot.formatVersion(store)).isEqualTo(2);
+    }
+
+    @Test
+    void anOldTreeKeepsItsVersionWhateverIsDoneWithIt() {
+        create(1);
+        try (ConfigRoot root = ConfigRoot.builder(store).formatVersion(2).open(Sample.base())) {
+            Sample.set(root, "1", "later");
+            root.prune(Retention.lastCommits(1));
+            root.collectGarbage();
+        }
+        ConfigRoot.compress(store, true);
+
+        assertThat(ConfigRoot.formatVersion(store)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void otherVersionsCannotBeChosen(int version) {
+        assertThatThrownBy(() -> create(version)).hasMessage("the format version is 1 or 2, not " + version);
+    }
+
+    @Test
+    void anUpgradeChangesOnlyTheVersionAndOnlyOnce() {
+        create(1);
+        ConfigRoot.compress(store, true);
+        byte[] before = meta();
+
+        assertThat(ConfigRoot.upgrade(store)).isTrue();
+        assertThat(ConfigRoot.upgrade(store)).isFalse();
+
+        assertThat(meta()).isEqualTo(StoreMeta.withFormatVersion(before, 2));
+    }
+
+    @Test
+    void anUpgradeSurvivesALostAnswerAndKeepsAConcurrentChange() {
+        create(1);
+        store.before(Call.COMPARE_AND_SET_REF, 1, () -> ConfigRoot.compress(store, true))
+                .fail(Call.COMPARE_AND_SET_REF, 3, Fault.LOST_ANSWER);
+
+        assertThat(ConfigRoot.upgrade(store)).isTrue();
+
+        assertThat(StoreMeta.parse(meta()).formatVersion()).isEqualTo(2);
+        assertThat(StoreMeta.parse(meta()).compress()).isTrue();
+    }
+
+    @Test
+    void anEmptyStoreHasNoVersionAndCannotBeUpgraded() {
+        assertThatThrownBy(() -> ConfigRoot.formatVersion(store)).isInstanceOf(NoTreeException.class);
+        assertThatThrownBy(() -> ConfigRoot.upgrade(store)).isInstanceOf(NoTreeException.class);
+    }
+
+    @Test
+    void aRootThatWasOpenedBeforeTheUpgradeGoesOnAndKeepsSideBranches() {
+        create(1);
+        try (ConfigRoot root = ConfigRoot.load(store, Sample.base())) {
+            upgradeAndWriteSideBranch();
+
+            Sample.set(root, "1", "later");
+            root.prune(Retention.lastCommits(1));
+            root.collectGarbage();
+
+            assertThat(root.branches()).containsOnlyKeys("main");
+            assertThat(root.verify().faults()).isEmpty();
+            assertThat(store.readRef("heads/~records")).isNotNull();
+        }
+    }
+
+    @Test
+    void versionOneWithSideBranchesIsRefusedUntilAnUpgradeMendsIt() {
+        create(2);
+        writeSideBranch();
+        setVersion(1);
+
+        assertThat(List.<ThrowingCallable>of(
+                        () -> ConfigRoot.load(store),
+                        () -> ConfigRoot.open(store, Sample.base()),
+                        () -> ConfigRoot.copy(store, other)))
+                .allSatisfy(call -> assertThatThrownBy(call)
+                        .isInstanceOf(UnreadableTreeException.class)
+                        .hasMessageContaining("revtree upgrade"));
+        assertThat(ConfigRoot.verify(store).faults()).singleElement().asString().contains("revtree upgrade");
+
+        assertThat(ConfigRoot.upgrade(store)).isTrue();
+        ConfigRoot.load(store).close();
+        assertThat(ConfigRoot.verify(store).faults()).isEmpty();
+    }
+
+    @Test
+    void aTreeThatIsUpgradedWhileItIsOpenedIsNotRefused() {
+        create(1);
+        store.before(Call.LIST_REFS, 1, this::upgradeAndWriteSideBranch);
+
+        assertThat(repository().formatVersion()).isEqualTo(2);
+    }
+
+    @Test
+    void openingVersionOneTakesOneCallMore() {
+        create(1);
+        long before = store.calls();
+        repository();
+        long first = store.calls() - before;
+        ConfigRoot.upgrade(store);
+
+        before = store.calls();
+        repository();
+
+        assertThat(store.calls() - before).isEqualTo(first - 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aCopyHasTheVersionOfItsSource(int version) {
+        create(version);
+        ConfigRoot.copy(store, other);
+
+        assertThat(ConfigRoot.formatVersion(other)).isEqualTo(version);
+    }
+
+    @Test
+    void aCopyThatGetsSideBranchesFromAConcurrentUpgradeHasVersionTwo() {
+        create(1);
+        store.before(Call.LIST_REFS, 2, this::upgradeAndWriteSideBranch);
+
+        ConfigRoot.copy(store, other);
+
+        assertThat(other.readRef("heads/~records")).isNotNull();
+        assertThat(ConfigRoot.formatVersion(other)).isEqualTo(2);
+    }
+
+    @Test
+    void aRepairFromACopyFromBeforeTheUpgradeDoesNotSetTheVersionBack() {
+        create(1);
+        ConfigRoot.copy(store, other);
+        upgradeAndWriteSideBranch();
+        assertThat(ConfigRoot.repair(store, other).repaired()).isZero();
+        new RefWriter(store).set(StoreMeta.REF, new byte[] {-1});
+
+        assertThat(ConfigRoot.repair(store, other).faults()).isEmpty();
+
+        assertThat(ConfigRoot.formatVersion(store)).isEqualTo(2);
+    }
+
+    @Test
+    void aTreeOfANewerVersionIsNeitherOpenedNorUpgradedNorRepaired() {
+        create(2);
+        ConfigRoot.copy(store, other);
+        setVersion(3);
+        byte[] newer = meta();
+
+        assertThat(List.<ThrowingCallable>of(
+                        () -> ConfigRoot.load(store),
+                        () -> ConfigRoot.upgrade(store),
+                        () -> ConfigRoot.repair(store, other)))
+                .allSatisfy(call -> assertThatThrownBy(call)
+                        .isInstanceOf(UnreadableTreeException.class)
+                        .hasMessageContaining("use a newer version"));
+        assertThat(meta()).isEqualTo(newer);
+    }
+}
