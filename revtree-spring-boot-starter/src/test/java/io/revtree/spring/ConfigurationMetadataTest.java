@@ -20,7 +20,7 @@ class ConfigurationMetadataTest {
                     .readTree(Objects.requireNonNull(metadata))
                     .get("properties");
             assertThat(properties.findValuesAsText("name"))
-                    .contains("revtree.url", "revtree.root-type", "revtree.retention.age");
+                    .contains("revtree.url", "revtree.root-type", "revtree.retention.age", "revtree.format-version");
             assertThat(properties)
                     .allSatisfy(
                             property -> assertThat(property.path("description").asText())

@@ -48,6 +48,16 @@ class RevtreeAutoConfigurationTest {
     }
 
     @Test
+    void aNewTreeHasTheFormatVersionOfTheProperty() {
+        application.run(context -> assertThat(ConfigRoot.formatVersion(context.getBean(KvStore.class)))
+                .isEqualTo(2));
+        application
+                .withPropertyValues("revtree.format-version=1")
+                .run(context -> assertThat(ConfigRoot.formatVersion(context.getBean(KvStore.class)))
+                        .isEqualTo(1));
+    }
+
+    @Test
     void theApplicationCanBringItsOwnStoreAndSettings() {
         try (KvStore store = KvStores.open("memory:")) {
             unset.withPropertyValues("revtree.root-type=" + Network.class.getName())

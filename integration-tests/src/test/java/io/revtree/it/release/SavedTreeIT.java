@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
+import io.revtree.commit.SideBranch;
 import io.revtree.it.release.program.Rack;
 import io.revtree.it.release.program.Site;
+import io.revtree.repository.Settings;
+import io.revtree.repository.TreeOpener;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.Map;
@@ -75,6 +79,26 @@ class SavedTreeIT {
                 assertThat(root.exists("/racks/r1")).isFalse();
                 assertThat(root.exists("/racks/of a later release")).isTrue();
                 assertContents(root);
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("it can be upgraded, takes a side branch, and stays whole")
+    void aSavedTreeCanBeUpgraded() throws InvalidProtocolBufferException {
+        try (KvStore store = open()) {
+            assertThat(ConfigRoot.upgrade(store)).isTrue();
+            SideBranch side = new SideBranch(
+                    new TreeOpener(store, Settings.standard()).load(null), "~records", Rack.getDefaultInstance());
+            side.commit(tree -> tree.update(
+                    ConfigPath.ROOT, Rack.newBuilder().setId("record").build(), false));
+
+            assertThat(ConfigRoot.formatVersion(store)).isEqualTo(2);
+            assertThat(store.listRefs("heads/~")).containsKey("heads/~records");
+            try (ConfigRoot root = ConfigRoot.load(store)) {
+                assertThat(TreeRecord.history(root)).isEqualTo(release.readLines("history.txt"));
+                assertContents(root);
+                assertThat(root.verify().faults()).isEmpty();
             }
         }
     }

@@ -1,0 +1,79 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.StringValue;
+import io.revtree.ConfigPath;
+import io.revtree.commit.SideBranch;
+import io.revtree.refs.RefWriter;
+import io.revtree.repository.Settings;
+import io.revtree.repository.TreeOpener;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests for format versions, and for what commands show of side branches. */
+class UpgradeTest {
+
+    @TempDir
+    private Path folder;
+
+    private static void inStore(CommandLineRun cli, Consumer<KvStore> action) {
+        try (KvStore store = KvStores.open("rocksdb:" + cli.store())) {
+            action.accept(store);
+        }
+    }
+
+    private CommandLineRun.Result init(String version) {
+        String schema = new CommandLineRun(folder.resolve("example")).init().store().resolveSibling("network.desc").toString();
+        return new CommandLineRun(folder)
+                .run("init", "--schema", schema, "--root", "access.Network", "--format-version", version);
+    }
+
+    @Test
+    void aTreeOfVersionOneIsUpgradedOnce() {
+        CommandLineRun cli = new CommandLineRun(folder);
+        init("1").commit();
+        cli.run("upgrade", "--dry-run").prints("the tree has format version 1");
+
+        assertThat(cli.run("upgrade").lines())
+                .singleElement()
+                .asString()
+                .contains("format version 2 now", "must be restarted with the new library");
+
+        cli.run("upgrade").prints("the tree has format version 2 already");
+        cli.run("upgrade", "--dry-run").prints("the tree has format version 2");
+    }
+
+    @Test
+    void anUnknownVersionIsWrongUsage() {
+        init("3").fails(2, "--format-version is 1 or 2, not 3");
+    }
+
+    @Test
+    void sideBranchesAreNeitherListedNorCounted() {
+        CommandLineRun cli = new CommandLineRun(folder).init();
+        inStore(cli, store -> new SideBranch(
+                        new TreeOpener(store, Settings.standard()).load(null), "~records", StringValue.of(""))
+                .commit(tree -> tree.update(ConfigPath.ROOT, StringValue.of("record"), false)));
+
+        assertThat(cli.run("branch").succeeds().out()).contains("main").doesNotContain("~");
+        assertThat(cli.run("verify").succeeds().out()).startsWith("1 commit, ");
+        assertThat(cli.run("backup", folder.resolve("backup").toString()).succeeds().out())
+                .startsWith("1 branch and 0 tags: ");
+    }
+
+    @Test
+    void aDamagedIndexIsReportedAsHarmlessAndDeletedOnRequest() {
+        CommandLineRun cli = new CommandLineRun(folder).init();
+        inStore(cli, store -> new RefWriter(store).set("heads/~history", new byte[] {-1}));
+
+        assertThat(cli.run("verify").succeeds().out())
+                .contains("heads/~history is damaged", "harmless", "revtree verify --repair deletes it", "all data is sound");
+        assertThat(cli.run("verify", "--repair").succeeds().out()).contains("it was deleted");
+        assertThat(cli.run("verify").lines()).singleElement().asString().endsWith("all is sound");
+    }
+}

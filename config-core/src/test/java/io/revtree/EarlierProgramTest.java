@@ -1,0 +1,157 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.commit.SideBranch;
+import io.revtree.refs.SideRefs;
+import io.revtree.repository.Settings;
+import io.revtree.repository.TreeOpener;
+import io.revtree.sample.Voltha;
+import io.revtree.store.KvStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The library of release 0.2 works on the same store as this one, on trees of both format versions. */
+@EnabledIfSystemProperty(
+        named = EarlierLibrary.PROPERTY,
+        matches = ".+",
+        disabledReason = "needs -D" + EarlierLibrary.PROPERTY + "=JAR, the command line of release 0.2")
+class EarlierProgramTest {
+
+    private static final ConfigPath ADAPTERS = ConfigPath.parse("/adapters");
+
+    private final EarlierLibrary earlier = new EarlierLibrary();
+    private final KvStore store = Sample.store();
+    private final KvStore other = Sample.store();
+    private int records;
+
+    @AfterEach
+    void close() throws IOException {
+        earlier.close();
+        store.close();
+        other.close();
+    }
+
+    private ConfigRoot create(int version) {
+        return ConfigRoot.builder(store).formatVersion(version).create(Sample.base());
+    }
+
+    private SideBranch side(String name) {
+        return new SideBranch(new TreeOpener(store, Settings.standard()).load(null), name, Voltha.getDefaultInstance());
+    }
+
+    private void write(String name, int commits) {
+        SideBranch side = side(name);
+        for (int i = 0; i < commits; i++) {
+            String id = "record" + records++;
+            side.commit(tree -> tree.add(ADAPTERS, Sample.large(id, "1")));
+        }
+    }
+
+    private Object loadEarlier() {
+        return earlier.callStatic("ConfigRoot", "load", store);
+    }
+
+    private void pruneAndCollectEarlier(Object root, Duration grace) {
+        earlier.call(root, "prune", earlier.call(earlier.callStatic("Retention", "latestAndTagged"), "grace", grace));
+        earlier.call(root, "collectGarbage");
+    }
+
+    private static void assertSound(KvStore checked) {
+        Verification found = ConfigRoot.verify(checked);
+        assertThat(found.faults()).isEmpty();
+        assertThat(found.harmless()).isEmpty();
+    }
+
+    @Test
+    void itIsRefusedByATreeOfVersionTwo() {
+        create(2).close();
+
+        assertThatThrownBy(this::loadEarlier).hasMessageContainingAll("format 2", "use a newer version");
+    }
+
+    @Test
+    void itDoesEverythingWithATreeOfVersionOneThatThisReleaseUses() {
+        try (ConfigRoot root = create(1)) {
+            for (int i = 0; i < 1_000; i++) {
+                Sample.set(root, "1", "v" + i);
+            }
+            Sample.set(root.branch("work", "main~3"), "2", "work");
+            root.tag("t", "main~5");
+            assertThat(root.head().blame("/adapters/1")).isNotEmpty();
+            root.prune(Retention.lastCommits(10));
+            root.collectGarbage();
+
+            Object old = loadEarlier();
+            earlier.call(old, "remove", "/adapters/0");
+            earlier.call(old, "merge", "work", "main");
+            pruneAndCollectEarlier(old, Duration.ZERO);
+            assertThat(earlier.call(earlier.call(old, "verify"), "faults")).isEqualTo(List.of());
+            earlier.callStatic("ConfigRoot", "copy", store, other);
+            earlier.call(old, "close");
+        }
+
+        try (ConfigRoot copy = ConfigRoot.load(other, Sample.base())) {
+            assertThat(Sample.version(copy, "2")).isEqualTo("work");
+            assertThat(copy.exists("/adapters/0")).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void itGoesOnAfterAnUpgradeAndDestroysNothing(int graceMinutes) {
+        create(1).close();
+        Object old = loadEarlier();
+        ConfigRoot.upgrade(store);
+        List<String> names = List.of("~records", SideRefs.HISTORY);
+
+        try (ConfigRoot root = ConfigRoot.load(store, Sample.base())) {
+            for (int round = 0; round < 5; round++) {
+                names.forEach(name -> write(name, 3));
+                earlier.call(old, "remove", "/adapters/" + round);
+                pruneAndCollectEarlier(old, Duration.ofMinutes(graceMinutes));
+                assertSound(store);
+
+                root.add("/adapters", Sample.adapter("later" + round));
+                root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
+                root.collectGarbage();
+                assertSound(store);
+                earlier.call(old, "collectGarbage");
+            }
+            earlier.call(old, "close");
+
+            assertThat(root.branches()).containsOnlyKeys("main");
+            assertThat(root.count("/adapters")).isEqualTo(5);
+        }
+        assertThat(names)
+                .allSatisfy(name -> assertThat(
+                                Objects.requireNonNull(side(name).read()).list(ADAPTERS, -1))
+                        .hasSize(15));
+        ConfigRoot.copy(store, other);
+        assertSound(other);
+    }
+
+    @Test
+    void itsRepairSetsTheVersionBackAndAnUpgradeMendsThat() {
+        create(1).close();
+        ConfigRoot.copy(store, other);
+        ConfigRoot.upgrade(store);
+        write("~records", 1);
+
+        earlier.callStatic("ConfigRoot", "repair", store, other);
+
+        assertThat(ConfigRoot.formatVersion(store)).isEqualTo(1);
+        assertThatThrownBy(() -> ConfigRoot.load(store)).hasMessageContaining("revtree upgrade");
+        ConfigRoot.upgrade(store);
+        assertThat(side("~records").read()).isNotNull();
+        assertSound(store);
+    }
+}
