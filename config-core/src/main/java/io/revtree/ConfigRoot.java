@@ -181,7 +181,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     /**
      * Upgrades a tree to format version 2. No object and no id changes, and there is no way back. Programs of releases
      * 0.1 and 0.2 cannot open the tree afterwards, so they must be restarted with the new library; until then, those
-     * that have it open may go on. Others may use the tree meanwhile, and a second call does no harm.
+     * that have it open may go on. Others may use the tree meanwhile.
+     *
+     * <p>The index of history is built next, which can take minutes. A second call completes an interrupted one.
      *
      * @param store the store of the tree
      * @return false if the tree had version 2 already
@@ -189,6 +191,11 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public static boolean upgrade(KvStore store) {
         boolean upgraded = new MetaRef(store).upgrade();
+        try {
+            new HistoryIndex(new TreeOpener(store, Settings.standard()).load(null), SpanSizes.STANDARD).complete();
+        } catch (CorruptObjectException e) {
+            // A tree that is too damaged to be opened is upgraded too; a collection builds its index after the repair.
+        }
         return upgraded;
     }
 

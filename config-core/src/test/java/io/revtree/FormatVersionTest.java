@@ -99,6 +99,22 @@ class FormatVersionTest {
     }
 
     @Test
+    void anUpgradeBuildsTheIndexOfHistoryAlsoIfItIsRepeated() {
+        try (ConfigRoot root = ConfigRoot.builder(store).formatVersion(1).branch("trunk").create(Sample.base())) {
+            for (int i = 0; i < 300; i++) {
+                Sample.set(root, "1", "v" + i);
+            }
+        }
+        assertThat(store.listRefs("heads/~")).isEmpty();
+
+        ConfigRoot.upgrade(store);
+        assertThat(new RefWriter(store).delete("heads/~history")).isTrue();
+        ConfigRoot.upgrade(store);
+
+        assertThat(store.listRefs("heads/~")).containsOnlyKeys("heads/~history");
+    }
+
+    @Test
     void anUpgradeSurvivesALostAnswerAndKeepsAConcurrentChange() {
         create(1);
         store.before(Call.COMPARE_AND_SET_REF, 1, () -> ConfigRoot.compress(store, true))

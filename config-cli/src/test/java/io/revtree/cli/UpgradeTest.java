@@ -39,12 +39,12 @@ class UpgradeTest {
         init("1").commit();
         cli.run("upgrade", "--dry-run").prints("the tree has format version 1");
 
-        assertThat(cli.run("upgrade").lines())
-                .singleElement()
-                .asString()
-                .contains("format version 2 now", "must be restarted with the new library");
+        CommandLineRun.Result upgraded = cli.run("upgrade");
 
-        cli.run("upgrade").prints("the tree has format version 2 already");
+        assertThat(upgraded.code()).isZero();
+        assertThat(upgraded.err()).contains("indexing history");
+        assertThat(upgraded.out()).contains("format version 2 now", "must be restarted with the new library");
+        assertThat(cli.run("upgrade").out()).contains("format version 2 already");
         cli.run("upgrade", "--dry-run").prints("the tree has format version 2");
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.refs;
 
+import io.revtree.store.LayoutMark;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -59,6 +60,10 @@ public record StoreMeta(
         }
         if (meta.getFormatVersion() < VERSION_FIRST || meta.getFormatVersion() > VERSION_NEWEST) {
             throw unknownVersion(meta);
+        }
+        if (LayoutMark.isOn(value)) {
+            throw new UnreadableTreeException(
+                    "the keys of the tree have a layout that this store does not know; use a newer version of the program");
         }
         if (!meta.getHash().equals(HASH)) {
             throw new UnreadableTreeException("the tree is hashed with '" + meta.getHash() + "', this program knows "

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         description = {
             "Upgrade the tree to format version 2, which has an index of history.",
             "No object and no id changes, and other programs can use the tree meanwhile. There is no way back: programs"
-                    + " of releases 0.1 and 0.2 cannot open the tree afterwards. Running the command again does no harm."
+                    + " of releases 0.1 and 0.2 cannot open the tree afterwards. Running the command again completes the index."
         },
         footer = {"", "Examples:", "  revtree upgrade --dry-run", "  revtree upgrade --store rocksdb:./inventory"})
 public final class UpgradeCommand extends StoreCommand {
@@ -25,15 +25,14 @@ public final class UpgradeCommand extends StoreCommand {
     @Override
     protected void run(Output out) {
         try (KvStore store = KvStores.open(dryRun ? store().urlToRead() : store().urlToWrite())) {
+            int version = ConfigRoot.formatVersion(store);
             if (dryRun) {
-                out.line("the tree has format version " + ConfigRoot.formatVersion(store));
-            } else if (ConfigRoot.upgrade(store)) {
-                landed("the tree was upgraded");
-                out.line("the tree has format version 2 now; programs of releases 0.1 and 0.2 cannot open it any more,"
-                        + " and must be restarted with the new library");
-            } else {
-                out.line("the tree has format version 2 already");
+                out.line("the tree has format version " + version);
+                return;
             }
+            note("upgrading and indexing history; this can take minutes, and may be interrupted and repeated");
+            out.line("the tree has format version 2 " + (ConfigRoot.upgrade(store) ? "now" : "already")
+                    + "; programs of releases 0.1 and 0.2 cannot open it, and must be restarted with the new library");
         }
     }
 }
