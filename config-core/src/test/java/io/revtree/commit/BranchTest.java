@@ -115,7 +115,7 @@ class BranchTest {
                 return landed;
             }
         };
-        branch[0] = new Branches(open(slowToAnswer, Settings.standard())).open("main");
+        branch[0] = new Branches(open(slowToAnswer, Settings.standard()), CommitFollower.NONE).open("main");
         Draft draft = branch[0].commit(info(), head -> add(head, "a"));
         assertThat(seen).containsExactly(draft.next());
     }
