@@ -5,7 +5,10 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.server.grpc.GrpcOutcome;
 import io.revtree.server.resource.Routes;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
@@ -26,6 +29,10 @@ public final class ServerMetrics {
 
     private final PrometheusMeterRegistry registry;
 
+    // The registry would build and sort the tags of a timer again for each request.
+    private final Map<List<String>, Timer> requests = new ConcurrentHashMap<>();
+    private final Map<List<String>, Timer> calls = new ConcurrentHashMap<>();
+
     /**
      * Creates metrics for one server.
      *
@@ -44,23 +51,28 @@ public final class ServerMetrics {
 
     /** Records a request that has ended. */
     void answered(String method, String route, int status, long nanos) {
-        Timer.builder("revtree.server.requests")
+        List<String> tags = List.of(METHODS.contains(method) ? method : Routes.OTHER, route, String.valueOf(status));
+        requests.computeIfAbsent(tags, this::requestTimer).record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private Timer requestTimer(List<String> tags) {
+        return Timer.builder("revtree.server.requests")
                 .description("Time that requests took")
-                .tag("method", METHODS.contains(method) ? method : Routes.OTHER)
-                .tag("route", route)
-                .tag("status", String.valueOf(status))
-                .register(registry)
-                .record(nanos, TimeUnit.NANOSECONDS);
+                .tags("method", tags.get(0), "route", tags.get(1), "status", tags.get(2))
+                .register(registry);
     }
 
     /** Records a gRPC call that has ended. As a request, it has the status 200 however it has ended. */
     void called(GrpcOutcome outcome, long nanos) {
-        Timer.builder("revtree.server.grpc.calls")
+        List<String> tags = List.of(outcome.method(), outcome.status());
+        calls.computeIfAbsent(tags, this::callTimer).record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private Timer callTimer(List<String> tags) {
+        return Timer.builder("revtree.server.grpc.calls")
                 .description("Time that gRPC calls took")
-                .tag("method", outcome.method())
-                .tag("status", outcome.status())
-                .register(registry)
-                .record(nanos, TimeUnit.NANOSECONDS);
+                .tags("method", tags.get(0), "status", tags.get(1))
+                .register(registry);
     }
 
     String scrape() {

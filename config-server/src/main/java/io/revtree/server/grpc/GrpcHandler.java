@@ -104,7 +104,8 @@ public final class GrpcHandler extends Handler.Wrapper {
         if (!isGrpc(request)) {
             return false;
         }
-        String method = String.valueOf(request.getHttpURI().getPath()).replaceFirst("^/", "");
+        String path = String.valueOf(request.getHttpURI().getPath());
+        String method = path.startsWith("/") ? path.substring(1) : path;
         MemoryBudget.Share memory = budget(method).open(request, callback);
         if (memory == null) {
             return true;

@@ -2,6 +2,7 @@ package io.revtree.server.http;
 
 import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -23,6 +24,9 @@ public record Reply(
         int status, Map<String, String> headers, @Nullable String type, Content content) implements Answer {
 
     public static final String JSON = "application/json";
+
+    /** Without a buffer, each quote and comma would pass the encoder alone. */
+    private static final int BUFFER_CHARS = 512;
 
     /** Writes the content of a response. */
     @FunctionalInterface
@@ -51,7 +55,7 @@ public record Reply(
 
     public static Reply json(int status, String type, JsonContent content) {
         return new Reply(status, Map.of(), type, stream -> {
-            Writer writer = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
+            Writer writer = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), BUFFER_CHARS);
             JsonWriter out = new JsonWriter(writer);
             content.write(out);
             writer.write('\n');

@@ -1,7 +1,6 @@
 package io.revtree.server.http;
 
 import io.revtree.server.Role;
-import io.revtree.server.transport.PathPrefix;
 import java.util.function.Function;
 
 /**
@@ -17,8 +16,16 @@ public record Route(String method, String path, Role role, Function<Call, Answer
 
     private static final String BELOW = "/*";
 
-    /** Returns whether the route ends with {@code /*}, and a path is its place or below it. */
+    /** Returns whether the path of the route ends with {@code /*}. */
+    public boolean isWide() {
+        return path.endsWith(BELOW);
+    }
+
+    /** Returns whether the route is wide, and a path is its place or below it. */
     public boolean covers(String given) {
-        return path.endsWith(BELOW) && PathPrefix.isAt(given, path.substring(0, path.length() - BELOW.length()));
+        int length = path.length() - BELOW.length();
+        return isWide()
+                && given.regionMatches(0, path, 0, length)
+                && (given.length() == length || given.charAt(length) == '/');
     }
 }

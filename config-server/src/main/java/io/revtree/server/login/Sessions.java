@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ public final class Sessions implements Login {
 
     @Override
     public @Nullable Caller caller(Request request) {
-        if (Login.token(request) != null) {
+        if (!request.getHeaders().contains(HttpHeader.COOKIE) || Login.token(request) != null) {
             return null;
         }
         for (String cookie : SessionCookie.values(request)) {

@@ -9,7 +9,7 @@ import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Route;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +29,12 @@ public final class Routes {
     public static final List<String> OPEN = List.of("/livez", "/readyz", LoginResource.CODE_PATH);
 
     private final List<Route> all;
+
+    /** The routes of each path, in the order of the table. */
+    private final Map<String, List<Route>> byPath;
+
+    /** One route for each path that also stands for those below it. */
+    private final List<Route> wide;
 
     /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
     public Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable Supplier<String> metrics) {
@@ -70,6 +76,8 @@ public final class Routes {
         if (metrics != null) {
             all.add(new Route("GET", METRICS, READ, call -> ServerResource.metrics(call, metrics)));
         }
+        byPath = all.stream().collect(Collectors.groupingBy(Route::path));
+        wide = byPath.values().stream().map(routes -> routes.get(0)).filter(Route::isWide).toList();
     }
 
     /**
@@ -78,36 +86,36 @@ public final class Routes {
      * @throws HttpFault if there is none for the path, or none with the method
      */
     public Route find(String method, String path) {
-        List<Route> exact = those(route -> route.path().equals(path));
-        List<Route> ofPath = exact.isEmpty() ? those(route -> route.covers(path)) : exact;
-        if (ofPath.isEmpty()) {
+        List<Route> ofPath = byPath.get(byPath.containsKey(path) ? path : widePath(path));
+        if (ofPath == null) {
             throw new HttpFault(404, FaultKind.NOT_FOUND, "there is nothing at " + path + "; see docs/server.md");
         }
         String wanted = method.equals("HEAD") ? "GET" : method;
-        return ofPath.stream()
-                .filter(route -> route.method().equals(wanted))
-                .findFirst()
-                .orElseThrow(() -> HttpFault.notAllowed(
-                        method, ofPath.stream().map(Route::method).collect(Collectors.joining(", "))));
+        for (Route route : ofPath) {
+            if (route.method().equals(wanted)) {
+                return route;
+            }
+        }
+        throw HttpFault.notAllowed(method, ofPath.stream().map(Route::method).collect(Collectors.joining(", ")));
     }
 
     /** Returns the name of a path in metrics: the widest route that has it, or {@link #OTHER}. */
     public String of(String path) {
-        List<Route> wide = those(route -> route.covers(path));
-        if (!wide.isEmpty()) {
-            return wide.get(0).path();
+        String name = widePath(path);
+        return name.equals(OTHER) && (OPEN.contains(path) || byPath.containsKey(path)) ? path : name;
+    }
+
+    /** Returns the path of the wide routes that cover a path, or {@link #OTHER}. */
+    private String widePath(String path) {
+        for (Route route : wide) {
+            if (route.covers(path)) {
+                return route.path();
+            }
         }
-        return OPEN.contains(path)
-                        || all.stream().anyMatch(route -> route.path().equals(path))
-                ? path
-                : OTHER;
+        return OTHER;
     }
 
     public List<Route> all() {
         return all;
-    }
-
-    private List<Route> those(Predicate<Route> test) {
-        return all.stream().filter(test).toList();
     }
 }
