@@ -48,7 +48,8 @@ public class CommandStarts extends SideBySide {
         public double ratio;
     }
 
-    private static Path own() {
+    /** Returns the checkout whose command line is measured. */
+    static Path own() {
         return Path.of(
                 Objects.requireNonNull(System.getenv("REVTREE_CHECKOUT"), "benchmarks/run sets REVTREE_CHECKOUT"));
     }

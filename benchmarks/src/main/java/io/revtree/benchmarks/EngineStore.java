@@ -24,11 +24,13 @@ final class EngineStore implements AutoCloseable {
     private static final int COMPARED_WRITES = 20;
 
     private final String url;
+    private final String tree;
     private final RawStore raw;
     private KvStore store;
 
-    private EngineStore(String url, RawStore raw, KvStore store) {
+    private EngineStore(String url, String tree, RawStore raw, KvStore store) {
         this.url = url;
+        this.tree = tree;
         this.raw = raw;
         this.store = store;
     }
@@ -49,11 +51,20 @@ final class EngineStore implements AutoCloseable {
         String url = template.replace(TREE, tree);
         KvStore store = KvStores.open(url);
         try {
-            return new EngineStore(url, RawStore.open(StoreUrl.parse(url), tree), store);
+            return new EngineStore(url, tree, RawStore.open(StoreUrl.parse(url), tree), store);
         } catch (RuntimeException e) {
             store.close();
             throw e;
         }
+    }
+
+    String url() {
+        return url;
+    }
+
+    /** Returns the name of the tree. */
+    String tree() {
+        return tree;
     }
 
     KvStore store() {

@@ -193,8 +193,9 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     Double.NaN,
                     figures -> 1_000_000 * 1_000 / figures.score("SmallHeap.readAllByPages")));
 
-    private static final List<Goal> SERVER = Stream.concat(
-                    calls("over HTTP: ", "served"), calls("the same in process: ", "own"))
+    private static final List<Goal> SERVER = Stream.of(
+                    calls("over HTTP: ", "served"), calls("the same in process: ", "own"), servedEtcd())
+            .flatMap(goals -> goals)
             .toList();
 
     private static final List<Goal> REDIS_CLIENTS = List.of(
@@ -279,6 +280,25 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
 
     private static Goal calls(String what, String unit, String benchmark, String counter) {
         return atMost(what, unit, Double.NaN, figures -> figures.counter("ServedCalls." + benchmark, counter));
+    }
+
+    private static Stream<Goal> servedEtcd() {
+        return Stream.of(
+                servedEtcd("commits beside puts of etcd's gateway", "times", 0.4, "commitRatio"),
+                servedEtcd("reads beside those of the gateway", "times", 2, "readRatio"),
+                servedEtcd("commits", "commits/s", Double.NaN, "commits"),
+                servedEtcd("longest of these", "ms", Double.NaN, "longestCommitMillis"),
+                servedEtcd("commits of one field of one node", "commits/s", Double.NaN, "oneNodeCommits"),
+                servedEtcd("longest of these", "ms", Double.NaN, "longestOneNodeMillis"),
+                servedEtcd("reads", "reads/s", Double.NaN, "reads"));
+    }
+
+    private static Goal servedEtcd(String what, String unit, double bound, String counter) {
+        return atLeast(
+                "server on etcd, 32 clients: " + what,
+                unit,
+                bound,
+                figures -> figures.counter("ServedEtcd.besideGateway", counter));
     }
 
     private static Goal redisClients(String what, String counter) {

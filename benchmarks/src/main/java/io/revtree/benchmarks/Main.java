@@ -29,13 +29,14 @@ public final class Main {
                         stands for the name of the tree. The benchmarks write, compact and delete a lot: use
                         servers that nobody else uses
           -p redis=URL  server on which the two Redis clients are compared
+          -p etcd=URL   etcd on which revtree serve is compared with etcd's gateway, with {tree} as above
           -p children=1000, -prof gc, -jvmArgs "-Xms8g -Xmx8g", -f 3 and so on: options of JMH
 
         REVTREE_BENCHMARKS names the folder for stores on disk; choose one on a real disk.
         """;
 
     /** Benchmarks that need a server: the prefix of their names, by the parameter that names the server. */
-    private static final Map<String, String> SERVERS = new TreeMap<>(Map.of("redis", "RedisClients", "url", "Engine"));
+    private static final Map<String, String> SERVERS = new TreeMap<>(Map.of("etcd", "ServedEtcd", "redis", "RedisClients", "url", "Engine"));
 
     private Main() {}
 
@@ -65,6 +66,7 @@ public final class Main {
                     .measurementTime(TimeValue.seconds(1))
                     .param("commits", "20000")
                     .param("rounds", "10")
+                    .param("warmupSeconds", "15")
                     .param("imports", "2")
                     .param("objects", "1000000");
         }
