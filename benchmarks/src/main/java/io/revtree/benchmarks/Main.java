@@ -36,7 +36,8 @@ public final class Main {
         """;
 
     /** Benchmarks that need a server: the prefix of their names, by the parameter that names the server. */
-    private static final Map<String, String> SERVERS = new TreeMap<>(Map.of("etcd", "ServedEtcd", "redis", "RedisClients", "url", "Engine"));
+    private static final Map<String, String> SERVERS =
+            new TreeMap<>(Map.of("etcd", "ServedEtcd", "redis", "RedisClients", "url", "Engine"));
 
     private Main() {}
 

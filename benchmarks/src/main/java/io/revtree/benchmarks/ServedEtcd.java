@@ -1,6 +1,7 @@
 package io.revtree.benchmarks;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,8 @@ public class ServedEtcd extends SideBySide {
         if (url == null) {
             throw new IllegalStateException("revtree serve did not start; see " + folder.resolve("requests.log"));
         }
-        served = new InetSocketAddress("127.0.0.1", URI.create(url).getPort());
+        served = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), URI.create(url).getPort());
     }
 
     private void run(String... arguments) throws IOException, InterruptedException {

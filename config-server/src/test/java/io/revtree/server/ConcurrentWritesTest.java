@@ -64,6 +64,17 @@ class ConcurrentWritesTest {
     }
 
     @Test
+    void aPatchLandsOnWhatAnotherOneHasSetAndItsAnswerShowsThat() {
+        putMeanwhile(OTHERS);
+
+        String answer = network.send("PATCH", DEVICE, "application/merge-patch+json", "{\"vlan\": 8}")
+                .body();
+
+        assertThat(device("olt-01")).isEqualTo(OTHERS.toBuilder().setVlan(8).build());
+        assertThat(answer).contains("\"vlan\":7", "\"vlan\":8");
+    }
+
+    @Test
     void aPutOfAllReplacesTheChildrenToo() {
         putMeanwhile(OTHERS);
 

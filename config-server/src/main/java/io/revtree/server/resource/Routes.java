@@ -77,7 +77,10 @@ public final class Routes {
             all.add(new Route("GET", METRICS, READ, call -> ServerResource.metrics(call, metrics)));
         }
         byPath = all.stream().collect(Collectors.groupingBy(Route::path));
-        wide = byPath.values().stream().map(routes -> routes.get(0)).filter(Route::isWide).toList();
+        wide = byPath.values().stream()
+                .map(routes -> routes.get(0))
+                .filter(Route::isWide)
+                .toList();
     }
 
     /**
