@@ -133,13 +133,13 @@ class StartScriptIT {
     }
 
     @Test
-    void shortCommandsGetTheSerialCollectorAndTheServerTheDefaultOne() throws Exception {
+    void shortCommandsGetTheSerialCollectorAndTheServerG1EvenOnASmallMachine() throws Exception {
         assertThat(jvmFlags("log")).contains("-XX:+UseSerialGC");
         assertThat(jvmFlags("serve")).contains("-XX:+UseG1GC");
     }
 
     private static String jvmFlags(String command) throws Exception {
-        String options = "-XX:+PrintCommandLineFlags -XX:+AlwaysActAsServerClassMachine";
+        String options = "-XX:+PrintCommandLineFlags -XX:ActiveProcessorCount=1";
         return ProgramRun.of(
                         folder,
                         List.of("./revtree", command, "--help"),
