@@ -16,15 +16,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Parser of revisions: a branch, a tag, a commit id or its first digits, tried in this order. {@code ~n} after any of
  * them means its n-th ancestor along first parents. The id of a side commit is not a revision.
  *
- * <p>The first digits of an id are looked up among the ids of everything in the store. That takes one pass, which reads
- * only the few objects whose ids begin that way. Walking all commits would read each of them, one after the other. The
+ * <p>The first digits of an id are looked up among the ids of everything in the store. That takes one seek or one
+ * pass, depending on the engine, and reads only the few objects whose ids begin that way instead of all commits. The
  * price is that a commit that never landed and was not collected yet can be found by its digits.
  */
 public final class RevisionParser {
@@ -147,17 +146,11 @@ public final class RevisionParser {
     }
 
     private Collection<BlobId> idsLike(String digits) {
-        String prefix = digits.toLowerCase(Locale.ROOT);
-        try (Stream<BlobId> ids = store.scanBlobs()) {
-            List<BlobId> matches = ids.filter(id -> id.toString().startsWith(prefix))
-                    .distinct()
-                    .limit(CANDIDATES_MAX)
-                    .toList();
-            if (matches.size() == CANDIDATES_MAX) {
-                throw new RevisionNotFoundException(
-                        "too many objects have an id that begins with " + digits + "; give more digits");
-            }
-            return matches;
+        List<BlobId> matches = store.listBlobs(digits.toLowerCase(Locale.ROOT), CANDIDATES_MAX);
+        if (matches.size() == CANDIDATES_MAX) {
+            throw new RevisionNotFoundException(
+                    "too many objects have an id that begins with " + digits + "; give more digits");
         }
+        return matches;
     }
 }

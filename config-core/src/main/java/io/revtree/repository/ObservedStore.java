@@ -10,6 +10,7 @@ import io.revtree.store.StoreMoment;
 import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -80,6 +81,11 @@ final class ObservedStore implements KvStore {
     @Override
     public Stream<BlobId> scanBlobs() {
         return timed(StoreOperation.SCAN_BLOBS, store::scanBlobs);
+    }
+
+    @Override
+    public List<BlobId> listBlobs(String prefix, int limit) {
+        return timed(StoreOperation.SCAN_BLOBS, () -> store.listBlobs(prefix, limit));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.revtree.store;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -117,6 +118,26 @@ public interface KvStore extends AutoCloseable {
      * @return the ids
      */
     Stream<BlobId> scanBlobs();
+
+    /**
+     * Returns the ids that begin with some digits, each once and in any order, with the guarantees of {@link #scanBlobs}.
+     * The default scans all ids; an engine that keeps its keys sorted can do better.
+     *
+     * @param prefix 2 to 63 hex digits in lower case
+     * @param limit the greatest number of ids to return, at least 1
+     * @return the ids
+     */
+    default List<BlobId> listBlobs(String prefix, int limit) {
+        int digits = Math.min(prefix.length(), 16);
+        long first = Long.parseUnsignedLong(prefix.substring(0, digits), 16);
+        try (Stream<BlobId> ids = scanBlobs()) {
+            return ids.filter(id -> id.word(0) >>> (64 - 4 * digits) == first
+                            && id.toString().startsWith(prefix))
+                    .distinct()
+                    .limit(limit)
+                    .toList();
+        }
+    }
 
     /**
      * Returns the present value of a ref; linearizable.

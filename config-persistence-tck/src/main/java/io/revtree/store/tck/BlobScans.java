@@ -7,6 +7,7 @@ import io.revtree.store.KvStore;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +36,20 @@ abstract class BlobScans extends Topic {
         store.limits().cut(all).forEach(store::writeBlobs);
         store.compareAndSetRef("heads/main", null, bytes("no blob"));
         assertThat(scan()).isEqualTo(all.keySet());
+    }
+
+    @Test
+    @DisplayName("blobs are found by the first digits of their ids")
+    void blobsAreListedByAPrefix() {
+        List<BlobId> ids = Stream.of("ab9f", "aba0", "abaf", "abb0", "ac00")
+                .map(digits -> BlobId.parse(digits + "0".repeat(2 * BlobId.BYTES - digits.length())))
+                .toList();
+        ids.forEach(id -> store.writeBlobs(Map.of(id, bytes(id.toString()))));
+        assertThat(store.listBlobs("ab", 10)).containsExactlyInAnyOrderElementsOf(ids.subList(0, 4));
+        assertThat(store.listBlobs("aba", 10)).containsExactlyInAnyOrderElementsOf(ids.subList(1, 3));
+        assertThat(store.listBlobs("aba", 1)).hasSize(1).isSubsetOf(ids.subList(1, 3));
+        assertThat(store.listBlobs(ids.get(1).toString().substring(0, 63), 10)).containsExactly(ids.get(1));
+        assertThat(store.listBlobs("ad", 10)).isEmpty();
     }
 
     @Test

@@ -197,6 +197,17 @@ final class ConsulStore implements KvStore {
     }
 
     @Override
+    public List<BlobId> listBlobs(String prefix, int limit) {
+        Keys keys = layout.forReading();
+        return http.keys(keys.folder(prefix), false).stream()
+                .map(keys::blobId)
+                .filter(id -> id != null && id.toString().startsWith(prefix))
+                .map(Objects::requireNonNull)
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
     public byte @Nullable [] readRef(String name) {
         Refs.checkName(name);
         http.checkOpen();

@@ -84,9 +84,14 @@ final class Keys {
         return key.length() == blobs.length() + FOLDER_DIGITS + 1 && key.endsWith("/");
     }
 
+    /** Returns the folder of the blobs whose ids begin with these digits. */
+    String folder(String digits) {
+        return blobs + digits.substring(0, FOLDER_DIGITS) + "/";
+    }
+
     String blob(BlobId id) {
         String hex = id.toString();
-        return blobs + hex.substring(0, FOLDER_DIGITS) + "/" + hex.substring(FOLDER_DIGITS);
+        return folder(hex) + hex.substring(FOLDER_DIGITS);
     }
 
     /** Returns the id of the blob with this key; null for a key of another program. */

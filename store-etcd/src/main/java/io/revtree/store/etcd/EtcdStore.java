@@ -142,6 +142,20 @@ final class EtcdStore implements KvStore {
     }
 
     @Override
+    public List<BlobId> listBlobs(String prefix, int limit) {
+        ByteString from = keys.blobs(prefix);
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(from)
+                .setRangeEnd(Keys.endOfPrefix(from))
+                .setKeysOnly(true)
+                .setLimit(limit)
+                .build();
+        return cluster.ask(KVGrpc.getRangeMethod(), request, Request.Kind.READ).getKvsList().stream()
+                .map(found -> keys.parseBlob(found.getKey()))
+                .toList();
+    }
+
+    @Override
     public byte @Nullable [] readRef(String name) {
         RangeResponse found = get(keys.ref(Refs.checkName(name)));
         return found.getKvsCount() == 0 ? null : found.getKvs(0).getValue().toByteArray();

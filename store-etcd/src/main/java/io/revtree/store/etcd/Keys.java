@@ -99,11 +99,12 @@ final class Keys {
      * end of all blobs.
      */
     ByteString segment(int number) {
-        return number == 0
-                ? blobs
-                : number == SEGMENTS
-                        ? endOfPrefix(blobs)
-                        : blobs.concat(ByteString.copyFromUtf8("%02x".formatted(number)));
+        return number == 0 ? blobs : number == SEGMENTS ? endOfPrefix(blobs) : blobs("%02x".formatted(number));
+    }
+
+    /** Returns the beginning of the keys of the blobs whose ids begin with some digits. */
+    ByteString blobs(String digits) {
+        return blobs.concat(ByteString.copyFromUtf8(digits));
     }
 
     ByteString ref(String name) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
@@ -176,6 +177,18 @@ final class RocksDbStore implements KvStore {
         database.refresh();
         database.prepareScan();
         return StreamSupport.stream(new BlobScan(database), false);
+    }
+
+    @Override
+    public List<BlobId> listBlobs(String prefix, int limit) {
+        // Shorter than an id, so that it sorts before all ids with the prefix.
+        int bytes = Math.min((prefix.length() + 1) / 2, BlobId.BYTES - 1);
+        byte[] before = HexFormat.of().parseHex(prefix + "0", 0, 2 * bytes);
+        database.refresh();
+        return database.read(handles -> handles.keysAfter(ColumnFamily.BLOBS, before, limit)).stream()
+                .map(BlobId::of)
+                .filter(id -> id.toString().startsWith(prefix))
+                .toList();
     }
 
     @Override
