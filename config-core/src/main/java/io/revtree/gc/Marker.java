@@ -54,9 +54,7 @@ final class Marker {
      *     known
      */
     MarkSet commits(Commits history, Collection<BlobId> roots) {
-        List<CommitObject> from = new ArrayList<>();
-        roots.forEach(id -> from.add(history.read(id)));
-        try (Stream<CommitObject> all = history.all(from)) {
+        try (Stream<CommitObject> all = history.all(history.readAll(roots))) {
             all.forEach(commit -> {
                 marks.add(commit.id());
                 mark(commit.root());

@@ -4,6 +4,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.PruneProgress;
 import io.revtree.Retention;
 import io.revtree.history.CommitObject;
+import io.revtree.history.CommitReadAhead;
 import io.revtree.history.Commits;
 import io.revtree.history.HistoryCuts;
 import io.revtree.refs.HeadRef;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ final class RetentionWalk {
     private static final int REPORT_EVERY = 1_000;
 
     private final Commits history;
+    private final CommitReadAhead readAhead;
     private final HistoryCuts oldCuts;
     private final Retention retention;
 
@@ -63,6 +66,7 @@ final class RetentionWalk {
 
     RetentionWalk(Commits commits, HistoryCuts oldCuts, Retention retention) {
         this.history = commits.by(oldCuts);
+        this.readAhead = new CommitReadAhead(history);
         this.oldCuts = oldCuts;
         this.retention = retention;
     }
@@ -191,9 +195,11 @@ final class RetentionWalk {
     }
 
     private void begin(RefSnapshot roots) {
+        Map<BlobId, CommitObject> found = history.findById(roots.all());
+        Function<BlobId, Inherited> ofRoot = id -> inherited(found.computeIfAbsent(id, history::read));
         for (Map.Entry<String, HeadRef> head : roots.heads().entrySet()) {
             Retention.Rule rule = retention.rule(head.getKey().substring(HeadRef.PREFIX.length()));
-            Inherited inherited = inherited(history.read(head.getValue().commit()));
+            Inherited inherited = ofRoot.apply(head.getValue().commit());
             inherited.mustKeep = true;
             inherited.isReachable = true;
             inherited.commitsLeft = Math.max(inherited.commitsLeft, rule.commits());
@@ -204,7 +210,7 @@ final class RetentionWalk {
             }
         }
         for (BlobId named : roots.named()) {
-            Inherited inherited = inherited(history.read(named));
+            Inherited inherited = ofRoot.apply(named);
             inherited.mustKeep = true;
             inherited.isReachable = true;
         }
@@ -214,7 +220,7 @@ final class RetentionWalk {
             }
         }
         for (BlobId dropped : roots.dropped()) {
-            inherited(history.read(dropped)).inGrace = true;
+            ofRoot.apply(dropped).inGrace = true;
         }
     }
 
@@ -233,6 +239,7 @@ final class RetentionWalk {
     }
 
     private Inherited inherited(CommitObject commit) {
+        readAhead.expect(commit);
         return waiting.computeIfAbsent(commit, absent -> new Inherited());
     }
 
@@ -251,7 +258,7 @@ final class RetentionWalk {
         inherited.seekingOnLine.forEach(child -> candidate(child).line = commit.id());
         inherited.seekingElsewhere.forEach(child -> candidate(child).others.add(commit.id()));
         notifyChildren(inherited, false);
-        List<CommitObject> parents = history.parents(commit);
+        List<CommitObject> parents = readAhead.parents(history, commit);
         HistoryCuts.Cut cut = oldCuts.at(commit.id());
         if (cut != null || !parents.isEmpty()) {
             candidates.put(commit.id(), new CutCandidate(commit.sequence(), cut, parents.size()));
@@ -286,7 +293,7 @@ final class RetentionWalk {
             inherited.seekingElsewhere.forEach(child -> candidate(child).broughtBack = true);
         }
         boolean first = isFirstParentOnLine(commit);
-        for (CommitObject parent : history.parents(commit)) {
+        for (CommitObject parent : readAhead.parents(history, commit)) {
             Inherited ofParent = inherited(parent);
             (first ? ofParent.seekingOnLine : ofParent.seekingElsewhere).addAll(inherited.seekingOnLine);
             ofParent.seekingElsewhere.addAll(inherited.seekingElsewhere);

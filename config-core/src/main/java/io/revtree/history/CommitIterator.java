@@ -11,15 +11,18 @@ import java.util.TreeSet;
  * parents. Pruned history is bridged as {@link HistoryCuts} describes.
  *
  * <p>Branches that meet continue as one, so the iterator keeps one commit for each branch that runs side by side, and
- * none that it has returned. Not thread-safe.
+ * none that it has returned. It reads in batches. Not thread-safe.
  */
 final class CommitIterator implements Iterator<CommitObject> {
 
     private final Commits commits;
+    private final CommitReadAhead readAhead;
     private final NavigableSet<CommitObject> next = new TreeSet<>(Commits.NEWEST_FIRST);
 
     CommitIterator(Commits commits, Collection<CommitObject> from) {
         this.commits = commits;
+        this.readAhead = new CommitReadAhead(commits);
+        from.forEach(readAhead::expect);
         next.addAll(from);
     }
 
@@ -34,7 +37,7 @@ final class CommitIterator implements Iterator<CommitObject> {
         if (commit == null) {
             throw new NoSuchElementException();
         }
-        next.addAll(commits.parents(commit));
+        next.addAll(readAhead.parents(commits, commit));
         return commit;
     }
 }

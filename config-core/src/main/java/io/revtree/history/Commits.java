@@ -215,8 +215,8 @@ public final class Commits {
     }
 
     /**
-     * Returns these commits and all their ancestors, over all parents, newest first. Each is read when the stream asks
-     * for it.
+     * Returns these commits and all their ancestors, over all parents, newest first. They are read in batches, which
+     * grow as the stream is read.
      */
     public Stream<CommitObject> all(Collection<CommitObject> from) {
         return stream(new CommitIterator(this, from));
@@ -374,6 +374,16 @@ public final class Commits {
             }
         }
         return null;
+    }
+
+    /**
+     * Returns the commits with these ids, read in batches.
+     *
+     * @throws CorruptObjectException if one is not in the store, or damaged
+     */
+    public List<CommitObject> readAll(Collection<BlobId> ids) {
+        Map<BlobId, CommitObject> found = findById(ids);
+        return ids.stream().map(id -> found.computeIfAbsent(id, this::read)).toList();
     }
 
     /**

@@ -50,11 +50,13 @@ public final class MergeBases {
     }
 
     private final Commits commits;
+    private final CommitReadAhead readAhead;
     private final NavigableMap<CommitObject, Paint> waiting = new TreeMap<>(Commits.NEWEST_FIRST);
     private final Map<Paint, Integer> counts = new EnumMap<>(Paint.class);
 
     public MergeBases(Commits commits) {
         this.commits = commits;
+        this.readAhead = new CommitReadAhead(commits);
     }
 
     /** Returns the merge bases, newest first; none if no common ancestor is known. */
@@ -71,7 +73,7 @@ public final class MergeBases {
                 bases.add(commit);
                 paint = Paint.BEHIND;
             }
-            for (CommitObject parent : commits.parents(commit)) {
+            for (CommitObject parent : readAhead.parents(commits, commit)) {
                 paint(parent, paint);
             }
         }
@@ -86,6 +88,7 @@ public final class MergeBases {
         }
         counts.merge(after, 1, Integer::sum);
         waiting.put(commit, after);
+        readAhead.expect(commit);
     }
 
     private int count(Paint paint) {

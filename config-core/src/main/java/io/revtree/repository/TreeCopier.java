@@ -6,7 +6,9 @@ import io.revtree.CorruptObjectException;
 import io.revtree.NoTreeException;
 import io.revtree.TreeExistsException;
 import io.revtree.history.CommitObject;
+import io.revtree.history.Commits;
 import io.revtree.history.HistoryCuts;
+import io.revtree.history.HistoryCutsSource;
 import io.revtree.object.ObjectReader;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
@@ -25,8 +27,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,13 +38,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a tree with its whole history from one store to another. Ids stay the same. Each object is checked against its
- * id before it is written, and read back afterwards. An object that the target already has is checked there. The copier
- * follows links and does not need to know kinds of objects.
+ * id before it is written, and read back afterwards. An object that the target already has is checked there. Below the
+ * commits, the copier follows links and does not need to know kinds of objects.
  *
  * <p>An object is written after everything that it links to. So an object that is found in the target is complete there
  * and is skipped. This also lets a second copy continue where a first one died. The exception is the batch that was
@@ -50,8 +55,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Side branches are copied too, except for a derived one that cannot be read.
  *
- * <p>Memory is bounded. A line of commits is as deep as it is long, so the walk forgets the top of its path when the
- * path takes too much memory, and starts at the top again once the deep end is copied.
+ * <p>Commits are copied oldest first, so the walk is only as deep as a tree, and the new objects of many commits are read
+ * together. Memory holds the ids of all commits, and is otherwise bounded.
  */
 public final class TreeCopier {
 
@@ -62,9 +67,10 @@ public final class TreeCopier {
     private static final int BATCH_BLOBS_MAX = 1_900;
 
     private static final long BATCH_BYTES_MAX = 16 << 20;
-    private static final long STACK_BYTES_MAX = 64 << 20;
+    private static final long AHEAD_BYTES_MAX = 16 << 20;
+    private static final int COMMITS_AT_ONCE = 512;
     private static final int COPIED_MAX = 200_000;
-    private static final int READ_AT_ONCE = 32;
+    private static final int READ_AT_ONCE = 64;
     private static final int TRIES_MAX = 10;
 
     private final KvStore from;
@@ -72,7 +78,6 @@ public final class TreeCopier {
     private final int batchBlobsMax;
     private final long batchBytesMax;
     private final RefWriter names;
-    private final long stackBytesMax;
     private final Consumer<CopyProgress> progress;
     private long written;
     private long found;
@@ -82,8 +87,9 @@ public final class TreeCopier {
 
     private HistoryCuts cuts = HistoryCuts.NONE;
     private final Deque<Frame> stack = new ArrayDeque<>();
-    private long stackBytes;
-    private boolean forgot;
+
+    /** Objects that the target lacks, and that the walk is about to enter. */
+    private final Map<BlobId, byte[]> ahead = new HashMap<>();
 
     /** Ids that are in the target or in the batch. The least recently used ones are forgotten and looked up again. */
     private final Map<BlobId, Boolean> copied = new LinkedHashMap<>(1024, 0.75f, true) {
@@ -103,10 +109,6 @@ public final class TreeCopier {
      * @param progress called in the copying thread after each batch; it must be quick and throw nothing
      */
     public TreeCopier(KvStore from, KvStore to, Consumer<CopyProgress> progress) {
-        this(from, to, progress, STACK_BYTES_MAX);
-    }
-
-    TreeCopier(KvStore from, KvStore to, Consumer<CopyProgress> progress, long stackBytesMax) {
         StoreLimits limits = to.limits();
         Repository.checkLimits(limits);
         this.from = from;
@@ -114,7 +116,6 @@ public final class TreeCopier {
         this.batchBlobsMax = Math.min(BATCH_BLOBS_MAX, limits.blobsPerBatchMax());
         this.batchBytesMax = Math.min(BATCH_BYTES_MAX, limits.batchBytesMax());
         this.names = new RefWriter(to);
-        this.stackBytesMax = stackBytesMax;
         this.progress = progress;
     }
 
@@ -165,10 +166,10 @@ public final class TreeCopier {
             if (refs.heads().isEmpty()) {
                 roots.add(source.firstCommit());
             }
+            copyHistory(roots);
             if (object != null) {
-                roots.add(object);
+                copy(object);
             }
-            roots.forEach(this::copy);
         } catch (CorruptObjectException e) {
             if (refs.mayBeCollected(from)) {
                 throw new ContentionException(
@@ -200,7 +201,6 @@ public final class TreeCopier {
         } catch (CorruptObjectException e) {
             // The objects that were copied are complete. If the target has lost some, the next write reports that.
             stack.clear();
-            stackBytes = 0;
             return null;
         }
     }
@@ -271,16 +271,44 @@ public final class TreeCopier {
         write();
     }
 
+    /** Copies commits with all their kept ancestors. */
+    private void copyHistory(Set<BlobId> roots) {
+        Commits history = new Commits(from, new ObjectReader(from, 0), HistoryCutsSource.fixed(cuts));
+        List<BlobId> commits = history.all(history.readAll(roots))
+                .map(CommitObject::id)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.reverse(commits);
+        for (int at = 0; at < commits.size(); at += COMMITS_AT_ONCE) {
+            List<BlobId> some = commits.subList(at, Math.min(commits.size(), at + COMMITS_AT_ONCE));
+            readAhead(some);
+            some.forEach(this::copy);
+            ahead.clear();
+        }
+    }
+
+    /** Reads what the target lacks of these objects and of those below them, breadth first, as far as memory allows. */
+    private void readAhead(List<BlobId> ids) {
+        Set<BlobId> seen = new HashSet<>(ids);
+        List<BlobId> queue = new ArrayList<>(ids);
+        long aheadBytes = 0;
+        for (int at = 0; at < queue.size() && aheadBytes < AHEAD_BYTES_MAX; ) {
+            List<BlobId> next = List.copyOf(queue.subList(at, Math.min(queue.size(), at + READ_AT_ONCE)));
+            at += next.size();
+            for (Map.Entry<BlobId, byte[]> object : read(next).entrySet()) {
+                ahead.put(object.getKey(), object.getValue());
+                aheadBytes += object.getValue().length;
+                links(object.getKey(), object.getValue()).stream()
+                        .filter(link -> copied.get(link) == null && seen.add(link))
+                        .forEach(queue::add);
+            }
+        }
+    }
+
     private void copy(BlobId root) {
-        do {
-            forgot = false;
-            for (Map.Entry<BlobId, byte[]> object : read(List.of(root)).entrySet()) {
-                enter(object.getKey(), object.getValue());
-            }
-            while (!stack.isEmpty()) {
-                advance(stack.peek());
-            }
-        } while (forgot);
+        read(List.of(root)).forEach(this::enter);
+        while (!stack.isEmpty()) {
+            advance(stack.peek());
+        }
     }
 
     /** Object on the path of the walk whose links are not all copied yet. */
@@ -297,11 +325,6 @@ public final class TreeCopier {
             this.stored = stored;
             this.links = links;
         }
-
-        /** Returns roughly how much heap this takes. */
-        long bytes() {
-            return 200L + stored.length + 60L * links.size();
-        }
     }
 
     private void enter(BlobId id, byte[] stored) {
@@ -310,19 +333,12 @@ public final class TreeCopier {
             emit(id, stored);
             return;
         }
-        Frame frame = new Frame(id, stored, links);
-        stack.push(frame);
-        stackBytes += frame.bytes();
-        while (stackBytes > stackBytesMax && stack.size() > 1) {
-            stackBytes -= stack.removeLast().bytes();
-            forgot = true;
-        }
+        stack.push(new Frame(id, stored, links));
     }
 
     private void advance(Frame frame) {
         if (frame.next == frame.links.size()) {
             stack.pop();
-            stackBytes -= frame.bytes();
             emit(frame.id, frame.stored);
             return;
         }
@@ -339,14 +355,20 @@ public final class TreeCopier {
 
     /** Reads those of the objects that the target does not have. */
     private Map<BlobId, byte[]> read(List<BlobId> ids) {
+        Map<BlobId, byte[]> read = new HashMap<>();
         List<BlobId> unknown = new ArrayList<>();
         for (BlobId id : ids) {
             if (copied.get(id) == null) {
-                unknown.add(id);
+                byte[] early = ahead.get(id);
+                if (early == null) {
+                    unknown.add(id);
+                } else {
+                    read.put(id, early);
+                }
             }
         }
         if (unknown.isEmpty()) {
-            return Map.of();
+            return read;
         }
         to.readBlobs(unknown).forEach((id, stored) -> {
             checkInTarget(id, stored);
@@ -354,7 +376,7 @@ public final class TreeCopier {
             found++;
         });
         unknown.removeIf(copied::containsKey);
-        Map<BlobId, byte[]> read = from.readBlobs(unknown);
+        read.putAll(from.readBlobs(unknown));
         for (BlobId id : unknown) {
             if (!read.containsKey(id)) {
                 throw new CorruptObjectException("object " + id + " is missing from the store to copy from");

@@ -2,6 +2,7 @@ package io.revtree.verify;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.history.CommitObject;
+import io.revtree.history.CommitReadAhead;
 import io.revtree.history.Commits;
 import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectKind;
@@ -38,6 +39,7 @@ final class CommitWalk {
     private final HistoryCuts cuts;
     private final SchemaCheck schemas;
     private final TreeWalk trees;
+    private final CommitReadAhead readAhead;
     private final PriorityQueue<CommitObject> next = new PriorityQueue<>(Commits.NEWEST_FIRST);
 
     /** Targets of the skip pointers of visited commits, by sequence; without those that were visited themselves. */
@@ -70,6 +72,7 @@ final class CommitWalk {
         this.cuts = cuts;
         this.schemas = new SchemaCheck(objects, checked, faults, rules);
         this.trees = new TreeWalk(objects, checked, faults);
+        this.readAhead = new CommitReadAhead(cuts, this::readSound);
     }
 
     /**
@@ -145,6 +148,7 @@ final class CommitWalk {
             CommitObject commit = read(id);
             if (!known) {
                 next.add(commit);
+                readAhead.expect(commit);
             }
             return commit;
         } catch (CorruptObjectException e) {
@@ -163,18 +167,40 @@ final class CommitWalk {
     private CommitObject read(BlobId id) {
         CommitObject known = recent.get(id);
         if (known == null) {
-            StoredObject object = objects.load(id, ObjectKind.COMMIT);
-            known = CommitObject.DECODER.decode(object);
-            if (!checked.contains(checked.of(id, COMMIT))) {
-                faults.read(object.stored().length);
-            }
+            CommitObject early = readAhead.get(id);
+            known = early != null ? early : decode(objects.load(id, ObjectKind.COMMIT));
             recent.put(id, known);
         }
         return known;
     }
 
+    /** Reads commits ahead of the walk. The others are reported or repaired when the walk reaches them. */
+    private List<CommitObject> readSound(List<BlobId> ids) {
+        Map<BlobId, byte[]> blobs =
+                objects.read(ids.stream().filter(id -> !recent.containsKey(id)).toList());
+        List<CommitObject> sound = new ArrayList<>();
+        for (BlobId id : ids) {
+            try {
+                CommitObject known = recent.get(id);
+                sound.add(known != null ? known : decode(objects.reader().check(id, ObjectKind.COMMIT, blobs.get(id))));
+            } catch (CorruptObjectException e) {
+                // left to read
+            }
+        }
+        return sound;
+    }
+
+    private CommitObject decode(StoredObject object) {
+        CommitObject commit = CommitObject.DECODER.decode(object);
+        if (!checked.contains(checked.of(commit.id(), COMMIT))) {
+            faults.read(object.stored().length);
+        }
+        return commit;
+    }
+
     /** Checks a commit against its skip pointer and its parents, which are added. Returns the set of its faults. */
     private int checkCommit(CommitObject commit) {
+        List<BlobId> parents = readAhead.visit(commit);
         Problems problems = new Problems(commit);
         if (commit.author().getBytes(StandardCharsets.UTF_8).length > CommitObject.AUTHOR_BYTES_MAX
                 || commit.message().getBytes(StandardCharsets.UTF_8).length > CommitObject.MESSAGE_BYTES_MAX) {
@@ -188,9 +214,8 @@ final class CommitWalk {
                 skipPointers.pollFirstEntry();
             }
         }
-        HistoryCuts.Cut cut = cuts.at(commit.id());
-        if (cut != null) {
-            for (BlobId parent : cut.parents()) {
+        if (cuts.at(commit.id()) != null) {
+            for (BlobId parent : parents) {
                 if (add(parent, "it takes the place of a pruned parent of commit " + commit.id()) == null) {
                     continueBelow(commit.sequence() - 1);
                 }

@@ -170,6 +170,30 @@ class MergeBasesTest {
     }
 
     @Test
+    void aLongHistoryWithMergesIsWalkedWithOneCallForAHundredCommits() {
+        int count = Integer.getInteger("revtree.test.commits", 25_000);
+        Random random = new Random(1);
+        CommitObject main = dag.create();
+        CommitObject lab = main;
+        while (dag.made().size() < count) {
+            dag.now++;
+            lab = dag.commits(lab, random.nextInt(5));
+            CommitObject topic = dag.commits(main, 1 + random.nextInt(4));
+            dag.now++;
+            main = dag.merge(dag.commits(main, random.nextInt(20)), topic);
+            main = random.nextInt(200) == 0 ? dag.merge(main, lab) : main;
+        }
+        main = dag.merge(main, lab);
+        long before = store.calls(Call.READ_BLOBS);
+
+        List<CommitObject> walked = Dag.commits(store).all(List.of(main)).toList();
+
+        assertThat(store.calls(Call.READ_BLOBS) - before).isLessThan(count / 100);
+        assertThat(walked)
+                .isEqualTo(dag.made().stream().sorted(Commits.NEWEST_FIRST).toList());
+    }
+
+    @Test
     void prunedHistoryEndsUnlessAnAncestorIsKept() {
         CommitObject creating = dag.create();
         CommitObject gone = dag.commits(creating, 2);
