@@ -16,6 +16,7 @@ import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges a commit into a branch, whatever the branch's head is by then:
@@ -37,6 +38,11 @@ public final class BranchMerge implements CommitAttempt {
     private final CommitObject from;
     private final Tree theirs;
     private final Function<Conflict, MergeChoice> decide;
+
+    /** The last search for merge bases, which reads all commits since the branches forked. */
+    private volatile @Nullable BaseSearch lastSearch;
+
+    private record BaseSearch(CommitObject ours, HistoryCuts cuts, List<CommitObject> bases) {}
 
     /**
      * Reads the tree of the commit.
@@ -77,7 +83,7 @@ public final class BranchMerge implements CommitAttempt {
             return new BranchUpdate.FastForward(theirs, from);
         }
         checkCommonHistory(commits, cuts, ours);
-        List<CommitObject> bases = new MergeBases(commits).of(ours, from);
+        List<CommitObject> bases = bases(commits, cuts, ours);
         if (bases.isEmpty()) {
             throw new NoCommonAncestorException("commit " + from.id() + " and branch '" + into.name()
                     + "' have no commit in common that is still kept, so it is not known what each of them changed;"
@@ -97,6 +103,26 @@ public final class BranchMerge implements CommitAttempt {
                         .seal(),
                 from,
                 schema);
+    }
+
+    /** Returns the merge bases. Without the last search, an old branch would never catch up with a busy one. */
+    private List<CommitObject> bases(Commits commits, HistoryCuts cuts, CommitObject ours) {
+        BaseSearch last = lastSearch;
+        List<CommitObject> bases = last != null && last.cuts().equals(cuts) && addsNoBase(commits, last.ours(), ours)
+                ? last.bases()
+                : new MergeBases(commits).of(ours, from);
+        lastSearch = new BaseSearch(ours, cuts, bases);
+        return bases;
+    }
+
+    /** Returns whether a head follows an earlier one by commits that are not merges, and not ancestors of the merged commit. */
+    private boolean addsNoBase(Commits commits, CommitObject earlier, CommitObject head) {
+        return commits.firstParents(head)
+                .dropWhile(commit -> commit.sequence() > earlier.sequence()
+                        && commits.cuts().parents(commit).size() == 1
+                        && Commits.NEWEST_FIRST.compare(commit, from) < 0)
+                .limit(1)
+                .anyMatch(commit -> commit.id().equals(earlier.id()));
     }
 
     /**

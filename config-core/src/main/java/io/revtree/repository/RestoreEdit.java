@@ -2,14 +2,15 @@ package io.revtree.repository;
 
 import io.revtree.ConfigPath;
 import io.revtree.history.CommitObject;
+import io.revtree.history.Commits;
 import io.revtree.tree.HiddenChildren;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The edit that restores a place to its state in a commit. Inside a container without keys it reads the commits since
@@ -42,20 +43,21 @@ public final class RestoreEdit {
     /** Returns the states of a container after a commit, oldest first; none if it is not in the log of the newest. */
     private static List<Tree> statesSince(
             Repository repository, ConfigPath list, CommitObject from, CommitObject newest, Tree typed) {
-        List<Tree> states = new ArrayList<>();
-        Iterator<CommitObject> log = repository.commits().firstParents(newest).iterator();
-        CommitObject commit = log.next();
-        while (commit.sequence() > from.sequence()) {
-            Tree tree = repository.ancestor(commit, typed);
-            if (states.isEmpty() || !tree.isSameAt(list, states.get(states.size() - 1))) {
-                states.add(tree);
-            }
-            if (!log.hasNext()) {
-                break;
-            }
-            commit = log.next();
+        Commits commits = repository.commits();
+        if (!commits.isFirstParentAncestor(from, newest)) {
+            return List.of();
         }
+        Stream<CommitObject> log = Commits.stream(commits.firstParents(newest, from.sequence(), 1))
+                .takeWhile(commit -> commit.sequence() > from.sequence());
+        List<Tree> states = new ArrayList<>();
+        ChangeSieve.of(log, commit -> typed.context(), (before, after) -> before.isSameAt(list, after))
+                .forEach(commit -> {
+                    Tree tree = repository.ancestor(commit, typed);
+                    if (states.isEmpty() || !tree.isSameAt(list, states.get(states.size() - 1))) {
+                        states.add(tree);
+                    }
+                });
         Collections.reverse(states);
-        return commit.id().equals(from.id()) ? states : List.of();
+        return states;
     }
 }

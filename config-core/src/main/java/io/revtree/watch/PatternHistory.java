@@ -2,6 +2,7 @@ package io.revtree.watch;
 
 import io.revtree.ConfigChange;
 import io.revtree.history.CommitObject;
+import io.revtree.repository.ChangeSieve;
 import io.revtree.repository.Repository;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
@@ -26,9 +27,11 @@ public final class PatternHistory {
 
     /** Returns the events of a commit and its first-parent ancestors. The stream is lazy. */
     public Stream<FeedEvent> of(CommitObject newest) {
-        return repository
-                .commits()
-                .firstParents(newest)
+        return ChangeSieve.of(
+                        repository.commits().firstParents(newest),
+                        commit -> repository.context(commit.schema()),
+                        (before, after) ->
+                                PatternTrie.changes(pattern, before, after).isEmpty())
                 .<@Nullable FeedEvent>map(this::event)
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull);

@@ -5,6 +5,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.PrunedRevisionException;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.RequestException.Reason;
 import java.util.Objects;
@@ -78,9 +79,14 @@ final class Undoing implements Consumer<ConfigTransaction> {
         }
     }
 
+    /** Returns whether the first commit of the tree was pruned. */
     private boolean wasPruned() {
-        try (Stream<Commit> log = head.log()) {
-            return log.count() <= head.commit().sequence();
+        try {
+            ConfigSnapshot unused =
+                    root.at(head.commit().id() + "~" + head.commit().sequence());
+            return false;
+        } catch (PrunedRevisionException e) {
+            return true;
         }
     }
 
