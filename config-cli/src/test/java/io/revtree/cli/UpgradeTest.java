@@ -1,5 +1,10 @@
 package io.revtree.cli;
 
+import java.io.IOException;
+import io.revtree.server.TokenFile;
+import io.revtree.server.Role;
+import io.revtree.server.RevtreeServer;
+import io.revtree.ConfigRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
@@ -46,6 +51,23 @@ class UpgradeTest {
         assertThat(upgraded.out()).contains("format version 2 now", "must be restarted with the new library");
         assertThat(cli.run("upgrade").out()).contains("format version 2 already");
         cli.run("upgrade", "--dry-run").prints("the tree has format version 2");
+    }
+
+    @Test
+    void aTreeIsUpgradedThroughTheServerThatHasItOpen() throws IOException {
+        init("1").commit();
+        CommandLineRun cli = new CommandLineRun(folder);
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        String admin = tokens.add("anna", Role.ADMIN);
+        try (KvStore store = KvStores.open("rocksdb:" + cli.store());
+                ConfigRoot root = ConfigRoot.load(store);
+                RevtreeServer server = RevtreeServer.builder(root).tokens(tokens).port(0).start()) {
+            String url = "http://" + server.uri().getAuthority() + "?token=" + admin;
+
+            assertThat(cli.run("upgrade", "--store", url).out()).contains("format version 2 now");
+
+            assertThat(ConfigRoot.formatVersion(store)).isEqualTo(2);
+        }
     }
 
     @Test
