@@ -82,19 +82,18 @@ class CollectingTest {
 
     @Test
     void aThousandRoundsOfChangePruneAndCollectKeepTheStoreSmall() {
-        int least = Integer.MAX_VALUE;
         int most = 0;
         for (int round = 0; round < 1_000; round++) {
             root.update("/adapters/" + round % 5, large(String.valueOf(round % 5), "round " + round));
             root.prune(LATEST);
             root.collectGarbage();
             if (round >= 5) {
-                least = Math.min(least, blobs().size());
                 most = Math.max(most, blobs().size());
             }
         }
-        assertThat(most).isEqualTo(least);
-        assertThat(store.listRefs("")).containsOnlyKeys("meta", "heads/main", "gc", "shallow");
+        // The tree has 9 objects. The others are the few states of the index of history that its side branch keeps.
+        assertThat(most).isLessThan(40);
+        assertThat(store.listRefs("")).containsOnlyKeys("meta", "heads/main", "heads/~history", "gc", "shallow");
         assertThat(root.log()).hasSize(1);
     }
 

@@ -64,7 +64,8 @@ class CopyTest {
     }
 
     private void assertCopied(KvStore copy) {
-        assertThat(copy.listRefs("")).containsOnlyKeys("meta", "heads/main", "heads/side", "tags/original");
+        assertThat(copy.listRefs(""))
+                .containsOnlyKeys("meta", "heads/main", "heads/side", "heads/~history", "tags/original");
         try (ConfigRoot was = ConfigRoot.load(source, Voltha.getDefaultInstance());
                 ConfigRoot root = ConfigRoot.load(copy, Voltha.getDefaultInstance())) {
             assertThat(root.head().commit()).isEqualTo(head);

@@ -1,20 +1,20 @@
 package io.revtree.cli;
 
-import java.io.IOException;
-import io.revtree.server.TokenFile;
-import io.revtree.server.Role;
-import io.revtree.server.RevtreeServer;
-import io.revtree.ConfigRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
 import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
 import io.revtree.commit.SideBranch;
 import io.revtree.refs.RefWriter;
 import io.revtree.repository.Settings;
 import io.revtree.repository.TreeOpener;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,11 @@ class UpgradeTest {
     }
 
     private CommandLineRun.Result init(String version) {
-        String schema = new CommandLineRun(folder.resolve("example")).init().store().resolveSibling("network.desc").toString();
+        String schema = new CommandLineRun(folder.resolve("example"))
+                .init()
+                .store()
+                .resolveSibling("network.desc")
+                .toString();
         return new CommandLineRun(folder)
                 .run("init", "--schema", schema, "--root", "access.Network", "--format-version", version);
     }
@@ -61,7 +65,11 @@ class UpgradeTest {
         String admin = tokens.add("anna", Role.ADMIN);
         try (KvStore store = KvStores.open("rocksdb:" + cli.store());
                 ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = RevtreeServer.builder(root).tokens(tokens).port(0).start()) {
+                RevtreeServer server = RevtreeServer.builder(root)
+                        .store(store)
+                        .tokens(tokens)
+                        .port(0)
+                        .start()) {
             String url = "http://" + server.uri().getAuthority() + "?token=" + admin;
 
             assertThat(cli.run("upgrade", "--store", url).out()).contains("format version 2 now");
@@ -78,13 +86,17 @@ class UpgradeTest {
     @Test
     void sideBranchesAreNeitherListedNorCounted() {
         CommandLineRun cli = new CommandLineRun(folder).init();
-        inStore(cli, store -> new SideBranch(
-                        new TreeOpener(store, Settings.standard()).load(null), "~records", StringValue.of(""))
-                .commit(tree -> tree.update(ConfigPath.ROOT, StringValue.of("record"), false)));
+        inStore(
+                cli,
+                store -> new SideBranch(
+                                new TreeOpener(store, Settings.standard()).load(null), "~records", StringValue.of(""))
+                        .commit(tree -> tree.update(ConfigPath.ROOT, StringValue.of("record"), false)));
 
         assertThat(cli.run("branch").succeeds().out()).contains("main").doesNotContain("~");
         assertThat(cli.run("verify").succeeds().out()).startsWith("1 commit, ");
-        assertThat(cli.run("backup", folder.resolve("backup").toString()).succeeds().out())
+        assertThat(cli.run("backup", folder.resolve("backup").toString())
+                        .succeeds()
+                        .out())
                 .startsWith("1 branch and 0 tags: ");
     }
 
@@ -94,7 +106,11 @@ class UpgradeTest {
         inStore(cli, store -> new RefWriter(store).set("heads/~history", new byte[] {-1}));
 
         assertThat(cli.run("verify").succeeds().out())
-                .contains("heads/~history is damaged", "harmless", "revtree verify --repair deletes it", "all data is sound");
+                .contains(
+                        "heads/~history is damaged",
+                        "harmless",
+                        "revtree verify --repair deletes it",
+                        "all data is sound");
         assertThat(cli.run("verify", "--repair").succeeds().out()).contains("it was deleted");
         assertThat(cli.run("verify").lines()).singleElement().asString().endsWith("all is sound");
     }
