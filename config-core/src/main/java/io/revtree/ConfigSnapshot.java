@@ -6,6 +6,7 @@ import io.revtree.history.HistoryCuts;
 import io.revtree.index.HistoryIndex;
 import io.revtree.log.Blame;
 import io.revtree.log.LogSearch;
+import io.revtree.log.PathLog;
 import io.revtree.repository.Repository;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
@@ -146,6 +147,20 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public Stream<Commit> log(String path) {
         return log(LogQuery.ALL.withPath(Objects.requireNonNull(path, "path")));
+    }
+
+    /**
+     * Returns the commits of {@link #log()} that created or removed a node, or changed its own fields. Unlike {@link #log(String)}, it
+     * leaves out those that only changed its children.
+     *
+     * @param path the path of a node; a container has no such commits
+     * @return the commits; close the stream if it is not read to the end
+     * @throws NodeNotFoundException if the schema does not know the path
+     */
+    public Stream<Commit> logOfOwnFields(String path) {
+        return new PathLog(upToDate(), index, absolute(path))
+                .ofOwnFields(commit, tree)
+                .map(CommitObject::commit);
     }
 
     /**

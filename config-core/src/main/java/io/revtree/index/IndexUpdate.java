@@ -40,7 +40,7 @@ final class IndexUpdate {
     private long unwrittenBytes;
     private long budget;
 
-    /** @param budget the number of smallest spans that may be made */
+    /** @param budget the number of smallest spans that may be made; an interrupt spends it */
     IndexUpdate(
             Repository repository,
             SideBranch branch,
@@ -107,6 +107,9 @@ final class IndexUpdate {
     /** Returns a span, which is made if the index lacks it; null if the budget is spent, or if its commits are gone. */
     private @Nullable Span span(SpanName name) {
         Span known = find(name);
+        if (Thread.currentThread().isInterrupted()) {
+            budget = 0;
+        }
         if (known != null || budget == 0) {
             return known;
         }

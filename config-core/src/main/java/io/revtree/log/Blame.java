@@ -7,7 +7,6 @@ import io.revtree.ConfigPath;
 import io.revtree.history.CommitObject;
 import io.revtree.index.HistoryIndex;
 import io.revtree.repository.Repository;
-import io.revtree.tree.ChangedPlaces;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.wire.Fields;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Blame {
 
     private final Repository repository;
-    private final HistoryIndex.Reader index;
+    private final PathLog log;
     private final ConfigPath path;
     private final boolean isFirstParent;
 
@@ -39,7 +38,7 @@ public final class Blame {
      * @param isFirstParent whether only first parents are followed, so that a merge is named for the values it brought
      */
     public Blame(Repository repository, HistoryIndex index, ConfigPath path, boolean isFirstParent) {
-        this.index = index.reader();
+        this.log = new PathLog(repository, index, path);
         this.repository = repository;
         this.path = path;
         this.isFirstParent = isFirstParent;
@@ -48,7 +47,7 @@ public final class Blame {
     /**
      * The search along one line of first parents.
      *
-     * @param changes the commits further back that changed the own fields of the node
+     * @param changes the commits further back that changed the own fields of the node, at least the one that created it
      * @param node the node as the next of these commits has it
      * @param fields the names of the fields whose commit is among them, or behind one of them that is a merge
      */
@@ -67,7 +66,7 @@ public final class Blame {
             tree.read(path, 0);
             return blame;
         }
-        Deque<Line> lines = new ArrayDeque<>(List.of(new Line(changes(newest, tree), node, fields(node))));
+        Deque<Line> lines = new ArrayDeque<>(List.of(new Line(log.ownChanges(newest, tree), node, fields(node))));
         while (!lines.isEmpty()) {
             Line line = lines.pop();
             CommitObject commit = line.changes().next();
@@ -79,22 +78,12 @@ public final class Blame {
                 SortedSet<String> same = before == null ? new TreeSet<>() : takeSame(before, line);
                 if (before != null && !same.isEmpty()) {
                     lines.push(new Line(
-                            parent.equals(firstParent) ? line.changes() : changes(parent, tree), before, same));
+                            parent.equals(firstParent) ? line.changes() : log.ownChanges(parent, tree), before, same));
                 }
             }
             line.fields().forEach(field -> blame.put(field, commit.commit()));
         }
         return blame;
-    }
-
-    /** Returns the commits along first parents that changed the own fields of the node. The last one has created it. */
-    private PathChanges changes(CommitObject from, Tree tree) {
-        Candidates candidates = new Candidates(repository, index, from, ChangedPlaces.affecting(tree, path, false));
-        return new PathChanges(repository, candidates, tree, Long.MIN_VALUE, (after, before) -> {
-            Node now = after.find(path);
-            Node earlier = before == null ? null : before.find(path);
-            return now != null && (earlier == null || !earlier.ownEquals(now));
-        });
     }
 
     private List<CommitObject> parents(CommitObject commit) {

@@ -6,6 +6,7 @@ import io.revtree.history.Commits;
 import io.revtree.index.HistoryIndex;
 import io.revtree.repository.Repository;
 import io.revtree.tree.ChangedPlaces;
+import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Log of one path: the commits along first parents whose subtree at the path differs from that of their first parent. A
  * merge counts as one commit for everything that it brought. Where commits were pruned, the next one after them stands
- * for them too.
+ * for them too. For use by one thread.
  */
 public final class PathLog {
 
     private final Repository repository;
-    private final HistoryIndex index;
+    private final HistoryIndex.Reader index;
     private final ConfigPath path;
 
     /** Creates the log of a node or a container. */
     public PathLog(Repository repository, HistoryIndex index, ConfigPath path) {
         this.repository = repository;
-        this.index = index;
+        this.index = index.reader();
         this.path = path;
     }
 
@@ -37,8 +38,24 @@ public final class PathLog {
      */
     public Stream<CommitObject> of(CommitObject newest, Tree tree, long since) {
         int[] hashes = ChangedPlaces.affecting(tree, path, true);
-        Candidates candidates = new Candidates(repository, index.reader(), newest, hashes);
+        Candidates candidates = new Candidates(repository, index, newest, hashes);
         return Commits.stream(new PathChanges(repository, candidates, tree, since, this::differs));
+    }
+
+    /** Returns those of the commits that created or removed the node, or changed its own fields. */
+    public Stream<CommitObject> ofOwnFields(CommitObject newest, Tree tree) {
+        return Commits.stream(ownChanges(newest, tree));
+    }
+
+    PathChanges ownChanges(CommitObject newest, Tree tree) {
+        Candidates candidates = new Candidates(repository, index, newest, ChangedPlaces.affecting(tree, path, false));
+        return new PathChanges(repository, candidates, tree, Long.MIN_VALUE, this::ownFieldsDiffer);
+    }
+
+    private boolean ownFieldsDiffer(Tree after, @Nullable Tree before) {
+        Node now = after.find(path);
+        Node earlier = before == null ? null : before.find(path);
+        return now == null || earlier == null ? now != earlier : !now.ownEquals(earlier);
     }
 
     private boolean differs(Tree after, @Nullable Tree before) {

@@ -39,7 +39,7 @@ final class ClearedParts {
             }
         });
         SortedMap<String, Commit> all = new TreeMap<>(blame);
-        try (Stream<Commit> log = state.log(path)) {
+        try (Stream<Commit> log = state.logOfOwnFields(path)) {
             Iterator<Commit> commits = log.iterator();
             Commit newer = open.isEmpty() || !commits.hasNext() ? state.commit() : commits.next();
             while (!open.isEmpty() && commits.hasNext()) {
