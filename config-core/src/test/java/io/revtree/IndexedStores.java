@@ -1,0 +1,52 @@
+package io.revtree;
+
+import io.revtree.object.ObjectReader;
+import io.revtree.refs.HeadRef;
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
+import io.revtree.store.tck.ForwardingStore;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Ways to hide and to damage the index of history in a store. */
+final class IndexedStores {
+
+    static final String INDEX = "heads/~history";
+
+    private IndexedStores() {}
+
+    /** Returns a handle for readers in which the store has no index. */
+    static KvStore withoutIndex(KvStore store) {
+        return new ForwardingStore(store) {
+            @Override
+            public byte @Nullable [] readRef(String name) {
+                return name.equals(INDEX) ? null : super.readRef(name);
+            }
+        };
+    }
+
+    static void deleteIndex(KvStore store) {
+        store.compareAndSetRef(INDEX, store.readRef(INDEX), null);
+    }
+
+    /** Returns the newest commit of the index, and the objects of its tree that are in the store. */
+    static List<BlobId> indexObjects(KvStore store) {
+        byte[] head = store.readRef(INDEX);
+        List<BlobId> found = new ArrayList<>();
+        if (head != null) {
+            addLinked(store, HeadRef.parse(INDEX, head).commit(), found);
+        }
+        return found;
+    }
+
+    private static void addLinked(KvStore store, BlobId id, List<BlobId> found) {
+        byte[] stored = store.readBlobs(List.of(id)).get(id);
+        if (stored != null) {
+            List<BlobId> links = ObjectReader.pointsAt(id, stored);
+            boolean isCommit = found.isEmpty();
+            found.add(id);
+            (isCommit ? links.subList(0, 1) : links).forEach(link -> addLinked(store, link, found));
+        }
+    }
+}
