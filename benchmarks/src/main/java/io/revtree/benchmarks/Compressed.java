@@ -2,10 +2,7 @@ package io.revtree.benchmarks;
 
 import io.revtree.ConfigRoot;
 import io.revtree.benchmarks.proto.Fleet;
-import io.revtree.store.BlobId;
-import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
@@ -25,7 +22,6 @@ public class Compressed extends SideBySide {
     private static final int CHILDREN = 100_000;
     private static final int BLOCK_COMMITS = 100;
     private static final int WARMUP_COMMITS = 10_000;
-    private static final int READ_BATCH = 1_000;
 
     @Param({FreshStore.MEMORY, FreshStore.ROCKSDB})
     public String store;
@@ -78,24 +74,10 @@ public class Compressed extends SideBySide {
 
     @Benchmark
     public void plainBesideCompressed(Rates rates) {
-        rates.plainBytes = bytes(plainStore);
-        rates.compressedBytes = bytes(compressedStore);
+        rates.plainBytes = plainStore.bytes();
+        rates.compressedBytes = compressedStore.bytes();
         update(WARMUP_COMMITS, new Rates());
         update(commits, rates);
-    }
-
-    private static long bytes(FreshStore fresh) {
-        try (Stream<BlobId> scanned = fresh.store().scanBlobs()) {
-            List<BlobId> ids = scanned.toList();
-            long bytes = 0;
-            for (int i = 0; i < ids.size(); i += READ_BATCH) {
-                List<BlobId> some = ids.subList(i, Math.min(ids.size(), i + READ_BATCH));
-                bytes += fresh.store().readBlobs(some).values().stream()
-                        .mapToLong(blob -> blob.length)
-                        .sum();
-            }
-            return bytes;
-        }
     }
 
     private void update(int count, Rates rates) {

@@ -1,5 +1,6 @@
 package io.revtree.benchmarks;
 
+import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
@@ -22,6 +23,8 @@ final class FreshStore implements AutoCloseable {
 
     static final String MEMORY = "memory:";
     static final String ROCKSDB = "rocksdb:";
+
+    private static final int READ_BATCH = 1_000;
 
     private final @Nullable Path folder;
     private final String url;
@@ -67,6 +70,21 @@ final class FreshStore implements AutoCloseable {
 
     KvStore store() {
         return store;
+    }
+
+    /** Returns the size of all objects. */
+    long bytes() {
+        try (Stream<BlobId> scanned = store.scanBlobs()) {
+            List<BlobId> ids = scanned.toList();
+            long bytes = 0;
+            for (int i = 0; i < ids.size(); i += READ_BATCH) {
+                List<BlobId> some = ids.subList(i, Math.min(ids.size(), i + READ_BATCH));
+                bytes += store.readBlobs(some).values().stream()
+                        .mapToLong(blob -> blob.length)
+                        .sum();
+            }
+            return bytes;
+        }
     }
 
     /** Closes the store but keeps its content, for {@link #reopen}. */

@@ -206,6 +206,8 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
 
     static final List<Goal> ALL = Stream.of(
                     EMBEDDED.stream(),
+                    LongHistory.goals(),
+                    IndexedUpdates.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     SERVER.stream(),
