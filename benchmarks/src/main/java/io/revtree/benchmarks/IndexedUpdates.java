@@ -14,6 +14,7 @@ import org.openjdk.jmh.annotations.State;
  * Measures the cost of the index of history: single updates of 10,000 records in a tree of format version 2, in turns with the same
  * updates in a tree of version 1, which has no index. Sizes include the garbage that the index leaves.
  */
+@SuppressWarnings("NullAway.Init") // JMH sets the parameters
 public class IndexedUpdates extends SideBySide {
 
     /** Each block has one commit that writes the index. */

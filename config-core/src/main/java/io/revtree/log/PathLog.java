@@ -55,7 +55,7 @@ public final class PathLog {
     private boolean ownFieldsDiffer(Tree after, @Nullable Tree before) {
         Node now = after.find(path);
         Node earlier = before == null ? null : before.find(path);
-        return now == null || earlier == null ? now != earlier : !now.ownEquals(earlier);
+        return (now == null || earlier == null) ? now != earlier : !now.ownEquals(earlier);
     }
 
     private boolean differs(Tree after, @Nullable Tree before) {
