@@ -23,7 +23,10 @@ class LongHistoryTest {
     static void commit() {
         try (ConfigRoot root = ConfigRoot.builder(STORE)
                 .author("anna")
-                .create(Sample.base().toBuilder().addNotes(Sample.note("one")).build())) {
+                .create(Sample.base().toBuilder()
+                        .setAdapters(0, Sample.large("0", ""))
+                        .addNotes(Sample.note("one"))
+                        .build())) {
             Sample.set(root, "1", "early");
             Sample.set(root.branch("lab", "main"), "2", "lab");
         }

@@ -7,7 +7,9 @@ import io.revtree.store.BlobId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies all objects of a tree, except those already verified for another tree. It goes depth first with a stack of
  * its own, and reads the links of one object in few calls. When it leaves an object, everything below was checked, so
- * the faults that the object leads to are known. For one thread.
+ * the faults that the object leads to are known. Before that, a breadth-first pass checks the first objects level by level,
+ * since each commit has a few new ones below each other. For one thread.
  *
  * <p>Memory holds the objects on one path down, which are at most as many as a path has segments, each with the
  * levels of one container, and the objects that were read ahead, up to a limit.
@@ -25,12 +28,18 @@ final class TreeWalk {
     private static final int READ_AT_ONCE = 64;
     private static final CheckedObjects.Role PART = due -> due.u8(0);
     private static final long AHEAD_BYTES_MAX = 32 << 20;
+    private static final long SOUND_BYTES_MAX = 2 << 20;
 
     private final CheckingReader objects;
     private final CheckedObjects checked;
     private final FaultList faults;
     private final Deque<Frame> stack = new ArrayDeque<>();
     private long aheadBytes;
+
+    /** The objects that were found sound ahead of the walk. */
+    private final Map<BlobId, Sound> sound = new HashMap<>();
+
+    private record Sound(ExpectedObject role, Frame frame) {}
 
     TreeWalk(CheckingReader objects, CheckedObjects checked, FaultList faults) {
         this.objects = objects;
@@ -71,6 +80,7 @@ final class TreeWalk {
      * @return for each link the number of the set of faults that it leads to
      */
     int[] check(List<? extends ExpectedObject> links) {
+        checkAhead(links);
         int[] faultSet = new int[links.size()];
         Frame top = new Frame(null, 0, links, FaultSets.NONE);
         stack.push(top);
@@ -90,7 +100,50 @@ final class TreeWalk {
         }
         stack.pop();
         dropAhead(top);
+        sound.clear();
         return faultSet;
+    }
+
+    /** Checks objects breadth first, up to a limit. Faults are left to the walk, which knows what leads to them. */
+    private void checkAhead(List<? extends ExpectedObject> links) {
+        Deque<ExpectedObject> queue = new ArrayDeque<>(links);
+        long bytes = 0;
+        while (!queue.isEmpty() && bytes < SOUND_BYTES_MAX) {
+            Map<BlobId, ExpectedObject> batch = new LinkedHashMap<>();
+            while (!queue.isEmpty() && batch.size() < READ_AT_ONCE) {
+                ExpectedObject link = queue.remove();
+                if (!sound.containsKey(link.id()) && !checked.contains(checked.of(link.id(), link))) {
+                    batch.putIfAbsent(link.id(), link);
+                }
+            }
+            Map<BlobId, byte[]> read = batch.isEmpty() ? Map.of() : objects.read(batch.keySet());
+            for (ExpectedObject link : batch.values()) {
+                byte[] stored = read.get(link.id());
+                Frame frame = stored == null ? null : frameIfSound(link, stored);
+                if (frame != null) {
+                    sound.put(link.id(), new Sound(link, frame));
+                    queue.addAll(frame.links);
+                    bytes += frame.bytes;
+                }
+            }
+        }
+    }
+
+    /** Returns the frame of an object that has no parts and no faults; null for any other. */
+    private @Nullable Frame frameIfSound(ExpectedObject link, byte[] stored) {
+        try {
+            if (!ObjectReader.parts(link.id(), stored).isEmpty()) {
+                return null;
+            }
+            StoredObject object = objects.reader().check(link.id(), link.kind(), stored);
+            boolean[] isFaulty = {false};
+            List<ExpectedObject> links = new ObjectCheck((position, problem) -> isFaulty[0] = true).of(link, object);
+            return isFaulty[0]
+                    ? null
+                    : new Frame(checked.of(link.id(), link), object.stored().length, links, FaultSets.NONE);
+        } catch (CorruptObjectException e) {
+            return null;
+        }
     }
 
     private void advance(Frame frame) {
@@ -102,6 +155,11 @@ final class TreeWalk {
         ExpectedObject link = frame.links.get(frame.next++);
         if (checked.contains(fingerprint)) {
             frame.faultSet = faults.sets().union(frame.faultSet, checked.faultSet(fingerprint));
+            return;
+        }
+        Sound early = sound.remove(link.id());
+        if (early != null && early.role().isSame(link)) {
+            stack.push(early.frame());
             return;
         }
         byte[] stored = frame.ahead.get(link.id());
@@ -117,7 +175,7 @@ final class TreeWalk {
         for (ExpectedObject link : frame.links.subList(frame.next, frame.aheadTo)) {
             CheckedObjects.Fingerprint fingerprint = checked.of(link.id(), link);
             fingerprints.add(fingerprint);
-            if (!checked.contains(fingerprint)) {
+            if (!checked.contains(fingerprint) && !sound.containsKey(link.id())) {
                 unknown.add(link.id());
             }
         }
