@@ -10,8 +10,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +52,10 @@ class ManyRefsTest {
 
     /** Returns what some work costs a process that has just opened the tree. */
     private static Cost cost(KvStore store, Consumer<ConfigRoot> work) {
+        return cost(store, 1 << 24, work);
+    }
+
+    private static Cost cost(KvStore store, long cacheBytes, Consumer<ConfigRoot> work) {
         AtomicInteger blobReads = new AtomicInteger();
         AtomicInteger refsListed = new AtomicInteger();
         KvStore counting = new ForwardingStore(store) {
@@ -65,7 +72,8 @@ class ManyRefsTest {
                 return refs;
             }
         };
-        try (ConfigRoot root = ConfigRoot.load(counting)) {
+        try (ConfigRoot root =
+                ConfigRoot.builder(counting).cacheBytes(cacheBytes).load()) {
             blobReads.set(0);
             refsListed.set(0);
             work.accept(root);
@@ -166,11 +174,68 @@ class ManyRefsTest {
     }
 
     @Test
+    void thePollsOfManyWatchedBranchesShareAListing() throws InterruptedException {
+        AtomicInteger headReads = new AtomicInteger();
+        Semaphore listings = new Semaphore(0);
+        Semaphore events = new Semaphore(0);
+        KvStore withoutHints = new ForwardingStore(STORE) {
+            @Override
+            public byte @Nullable [] readRef(String name) {
+                headReads.incrementAndGet();
+                return super.readRef(name);
+            }
+
+            @Override
+            public Map<String, byte[]> listRefs(String prefix) {
+                listings.release();
+                return super.listRefs(prefix);
+            }
+
+            @Override
+            public io.revtree.store.Registration watchRefs(String prefix, Consumer<String> hint) {
+                return () -> {};
+            }
+        };
+        try (ConfigRoot root = ConfigRoot.builder(withoutHints)
+                        .pollInterval(Duration.ofMillis(20))
+                        .load();
+                ConfigRoot other = ConfigRoot.load(STORE)) {
+            for (int i = 0; i < BRANCHES; i++) {
+                var unused = root.branch("topic" + i).watch("/adapters/3", event -> events.release());
+            }
+            listings.drainPermits();
+            headReads.set(0);
+            assertThat(listings.tryAcquire(20, 1, TimeUnit.MINUTES)).isTrue();
+            assertThat(headReads.get()).isLessThan(3 * BRANCHES);
+
+            Sample.set(other.branch("topic50"), "3", "unannounced");
+            assertThat(events.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        }
+    }
+
+    @Test
     void theErrorForAnUnknownBranchNamesOnlySomeOthers() {
         try (ConfigRoot root = ConfigRoot.load(STORE)) {
             assertThatThrownBy(() -> root.branch("nope"))
                     .hasMessage("there is no branch 'nope'; there are main, topic0, topic1, topic10, topic11, topic12,"
                             + " topic13, topic14, topic15, topic16 and others");
+        }
+    }
+
+    @Test
+    void aPruneDoesNotCompareEachPairOfBranchesThatStartAtOneCommit() {
+        try (KvStore store = Sample.store()) {
+            try (ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+                for (int i = 0; i < BRANCHES; i++) {
+                    ConfigBranch topic = root.branch("topic" + i, "main");
+                    Sample.set(topic, "2", "first " + i);
+                    Sample.set(topic, "2", "second " + i);
+                }
+                Sample.set(root, "1", "later");
+            }
+            assertThat(cost(store, 0, root -> root.previewPrune(Retention.latestAndTagged()))
+                            .blobReads())
+                    .isLessThan(5 * BRANCHES);
         }
     }
 

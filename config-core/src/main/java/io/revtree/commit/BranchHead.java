@@ -4,6 +4,8 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.SkipChain;
 import io.revtree.refs.HeadRef;
 import io.revtree.tree.Tree;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** State of a branch at one commit: the commit, its tree and the value of the branch's ref. Immutable. */
 public final class BranchHead {
@@ -25,6 +27,11 @@ public final class BranchHead {
     /** Returns the bytes of the ref, which a compare-and-set expects. Do not change them. */
     byte[] value() {
         return value;
+    }
+
+    /** Returns whether the ref of this head has these bytes. */
+    public boolean hasValue(byte @Nullable [] other) {
+        return Arrays.equals(value, other);
     }
 
     /** Returns the decoded value of the ref. */

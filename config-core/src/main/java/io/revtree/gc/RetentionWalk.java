@@ -303,14 +303,21 @@ final class RetentionWalk {
         }
     }
 
-    /** Removes every commit that descends from another one in the set. Returns whether several remain. */
+    /**
+     * Returns whether several commits of a set descend from no other one in it; if not, only the lowest one remains in
+     * the set. The oldest commit is always a lowest one, and it is the only one if all others descend from it.
+     */
     private boolean hasSeveralLowest(NavigableSet<CommitObject> lowest) {
-        if (lowest.size() > 1) {
-            for (CommitObject older : List.copyOf(lowest.descendingSet())) {
-                lowest.headSet(older, false).removeIf(newer -> descends(newer, older));
-            }
+        if (lowest.size() <= 1) {
+            return false;
         }
-        return lowest.size() > 1;
+        CommitObject oldest = lowest.last();
+        Set<CommitObject> newer = lowest.headSet(oldest, false);
+        if (!newer.stream().allMatch(commit -> descends(commit, oldest))) {
+            return true;
+        }
+        newer.clear();
+        return false;
     }
 
     /**

@@ -168,6 +168,11 @@ final class BranchPoller implements BranchListener {
      * Reads the branch's head from the store. Returns false if that was left to a commit of this process under way.
      */
     private boolean readHead(boolean due) {
+        boolean isRoutine = !hinted && failures == 0 && hintRegistration != null;
+        if (isRoutine && feed.watchers().isUnchanged(branch)) {
+            nextPollNanos = SystemCalls.nanoTime() + pollNanos;
+            return true;
+        }
         hinted = false;
         lastReadNanos = SystemCalls.nanoTime();
         if (hintRegistration == null) {

@@ -30,6 +30,9 @@ public final class BranchWatchers {
     private static final int THREADS_MAX = 16;
     private static final long IDLE_SECONDS = 5;
 
+    /** Number of watched branches from which their polls share a listing. */
+    private static final int MANY_BRANCHES = 32;
+
     /** Feed of a branch, and how many listeners use it. */
     private static final class WatchedBranch {
         private final BranchFeed feed;
@@ -42,6 +45,7 @@ public final class BranchWatchers {
 
     private final Repository repository;
     private final WatchReports reports;
+    private final HeadListing heads;
     private final Map<Branch, WatchedBranch> branches = new LinkedHashMap<>();
     private final Map<String, Registration> followed = new HashMap<>();
     private @Nullable ThreadPoolExecutor pool;
@@ -50,6 +54,7 @@ public final class BranchWatchers {
     public BranchWatchers(Repository repository) {
         this.repository = repository;
         this.reports = new WatchReports(repository.settings().observer());
+        this.heads = new HeadListing(repository.store(), repository.settings().pollInterval());
     }
 
     /**
@@ -155,6 +160,16 @@ public final class BranchWatchers {
         if (last != null) {
             List<ListenerRegistration> unused = last.feed.stop();
         }
+    }
+
+    /** Returns whether a poll of a branch can be left out, because many are watched and a listing shows no change. */
+    boolean isUnchanged(Branch branch) {
+        synchronized (this) {
+            if (branches.size() < MANY_BRANCHES) {
+                return false;
+            }
+        }
+        return heads.confirms(branch);
     }
 
     /** Returns how many commits the slowest listener has yet to hear of. */

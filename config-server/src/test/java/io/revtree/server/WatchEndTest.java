@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,22 @@ class WatchEndTest {
                 .join();
         assertThat(all).endsWith("event: deleted", "data: {\"branch\":\"lab\"}", "");
         assertThat(watch(request).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aDeletedBranchIsFoundAmongManyWatchedOnes() {
+        List<Stream<String>> streams = IntStream.range(0, 40)
+                .mapToObj(i -> network.root.branch("lab" + i, "main").name())
+                .map(name -> watch(network.to(WATCH + "&branch=" + name)).body())
+                .toList();
+
+        network.root.deleteBranch("lab7");
+
+        assertThat(CompletableFuture.supplyAsync(streams.get(7)::toList)
+                        .orTimeout(1, TimeUnit.MINUTES)
+                        .join())
+                .contains("event: deleted");
+        streams.forEach(Stream::close);
     }
 
     @Test

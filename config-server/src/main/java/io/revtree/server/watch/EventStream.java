@@ -4,6 +4,7 @@ import io.revtree.CommitId;
 import io.revtree.Registration;
 import io.revtree.server.login.Caller;
 import io.revtree.service.Feed;
+import io.revtree.service.TreeService;
 import io.revtree.service.WatchEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class EventStream {
     private static final int TOGETHER_BYTES_MAX = 1 << 14;
 
     private final Caller caller;
+    private final TreeService tree;
     private final Feed feed;
     private final String pattern;
     private final EventFormat format;
@@ -60,6 +62,7 @@ final class EventStream {
             EventSink sink,
             Set<EventStream> streams) {
         this.caller = caller;
+        this.tree = accepted.tree();
         this.feed = accepted.feed();
         this.pattern = accepted.pattern();
         this.last = accepted.start();
@@ -138,6 +141,10 @@ final class EventStream {
             }
         }
         end(null);
+    }
+
+    TreeService tree() {
+        return tree;
     }
 
     Feed feed() {

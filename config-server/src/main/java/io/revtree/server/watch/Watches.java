@@ -6,7 +6,7 @@ import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.Feed;
 import io.revtree.service.TreeService;
-import java.util.HashMap;
+import io.revtree.service.request.RefKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public final class Watches implements AutoCloseable {
 
     /** The longest time between two looks at whether the watched branches exist; any process can delete one. */
     private static final long CHECK_MILLIS_MAX = 1_000;
+
+    /** Number of watched branches from which one list of all branches is cheaper than a look at each. */
+    private static final int MANY_BRANCHES = 32;
 
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final SharedEvents events = new SharedEvents();
@@ -42,7 +46,7 @@ public final class Watches implements AutoCloseable {
      *
      * @param start the commit after which it begins
      */
-    public record Accepted(Feed feed, String pattern, CommitId start) {}
+    public record Accepted(TreeService tree, Feed feed, String pattern, CommitId start) {}
 
     /** Sends heart-beats from now on, with this time between them. */
     public void start(Scheduler scheduler, long millis) {
@@ -64,12 +68,26 @@ public final class Watches implements AutoCloseable {
 
     /** Ends the streams whose branch was deleted, of which a feed tells its listeners nothing. */
     private void closeDeleted() {
-        Map<String, Boolean> deleted = new HashMap<>();
-        for (EventStream stream : List.copyOf(streams)) {
-            if (deleted.computeIfAbsent(
-                    stream.feed().branch(), name -> stream.feed().isDeleted())) {
-                stream.closeDeleted();
+        Map<String, List<EventStream>> watched = List.copyOf(streams).stream()
+                .collect(Collectors.groupingBy(stream -> stream.feed().branch()));
+        if (watched.size() >= MANY_BRANCHES) {
+            watched.keySet()
+                    .removeAll(
+                            branches(watched.values().iterator().next().get(0).tree()));
+        }
+        for (List<EventStream> ofBranch : watched.values()) {
+            if (ofBranch.get(0).feed().isDeleted()) {
+                ofBranch.forEach(EventStream::closeDeleted);
             }
+        }
+    }
+
+    /** Returns the names of the branches; none if they cannot be listed now. */
+    private static Set<String> branches(TreeService tree) {
+        try {
+            return tree.refs(RefKind.BRANCH).keySet();
+        } catch (RuntimeException e) { // a watch outlasts faults, such as a store that is away
+            return Set.of();
         }
     }
 
@@ -86,7 +104,7 @@ public final class Watches implements AutoCloseable {
         if (isClosed || streams.size() >= STREAMS_MAX) {
             throw new Refusal(Reason.BUSY, "the server takes no more watches for now; try again");
         }
-        return new Accepted(feed, pattern, start);
+        return new Accepted(tree, feed, pattern, start);
     }
 
     /** Begins to send the events of a watch. Returns an action that ends it, for a sink that sees its client leave. */
