@@ -3,6 +3,7 @@ package io.revtree;
 import io.revtree.json.ChangeLines;
 import io.revtree.json.JsonCodec;
 import io.revtree.schema.NodeType;
+import io.revtree.tree.DiffScope;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
@@ -92,21 +93,47 @@ public final class ConfigDiff {
      * @return the first ones of {@link #changes()}
      */
     public List<ConfigChange> changes(int max) {
+        return changesWithin("/", max);
+    }
+
+    /**
+     * Returns the first changes of a place and everything below it. The rest of the tree is not compared.
+     *
+     * @param path the path of a node or a container
+     * @param max the most changes to return
+     * @return the changes, in the order of {@link #changes()}
+     * @throws NodeNotFoundException if the schema has no such place
+     */
+    public List<ConfigChange> changesWithin(String path, int max) {
         List<ConfigChange> changes = new ArrayList<>();
-        passFirst(max, changes::add);
+        passFirst(canonicalPath(path), max, changes::add);
         return Collections.unmodifiableList(changes);
     }
 
+    /**
+     * Passes the changes of a place and everything below it to an action. The rest of the tree is not compared.
+     *
+     * @param path the path of a node or a container
+     * @param action gets the changes, in the order of {@link #changes()}
+     * @throws NodeNotFoundException if the schema has no such place
+     */
+    public void forEachWithin(String path, Consumer<ConfigChange> action) {
+        TreeDiff.between(
+                from,
+                to,
+                DiffScope.within(canonicalPath(path).segments(), change -> action.accept(change.toConfigChange())));
+    }
+
     /** Passes the first changes to an action. Returns whether there are more. */
-    private boolean passFirst(int max, Consumer<ConfigChange> action) {
+    private boolean passFirst(ConfigPath place, int max, Consumer<ConfigChange> action) {
         int[] passed = {0};
         try {
-            TreeDiff.between(from, to, change -> {
+            TreeDiff.between(from, to, DiffScope.within(place.segments(), change -> {
                 if (passed[0]++ == max) {
                     throw new EnoughException();
                 }
                 action.accept(change.toConfigChange());
-            });
+            }));
             return false;
         } catch (EnoughException e) {
             return true;
@@ -148,7 +175,7 @@ public final class ConfigDiff {
             NodeType root = to.context().rootType();
             ChangeLines printer = new ChangeLines(
                     new JsonCodec(root.descriptor(), root.anyTypes()), ChangeLines.Highlighter.NONE, lines::add);
-            if (passFirst(CHANGES_SHOWN_MAX, printer::print)) {
+            if (passFirst(ConfigPath.ROOT, CHANGES_SHOWN_MAX, printer::print)) {
                 lines.add("and more; changes() returns all");
             }
         } catch (RuntimeException e) {

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapDiff<V extends LeafValue<V>> implements Iterator<Difference<V>> {
 
+    /** Number of consecutive entries in one map alone after which more are expected, as after an import. */
+    private static final int LONG_RUN = 32;
+
     private final ChunkLoader<V> loader;
     private final @Nullable ChunkCursor left;
     private final @Nullable ChunkCursor right;
@@ -25,6 +28,14 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
 
     /** Result of the last read-ahead below each level, referenced to keep it in memory. */
     private final @Nullable Object[] fetched = new Object[Chunk.LEVEL_MAX + 1];
+
+    /** The side that alone had the last entries, and their number. */
+    private @Nullable ChunkCursor runSide;
+
+    private long runLength;
+
+    /** Reads ahead on that side; null unless the run is long. */
+    private @Nullable ChunkReadAhead<V> runReader;
 
     MapDiff(ChunkLoader<V> loader, @Nullable Chunk left, @Nullable Chunk right) {
         this.loader = loader;
@@ -68,7 +79,7 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
             if (mine == null || theirs == null) {
                 found = alone(mine, theirs);
             } else if (mine.level() != theirs.level()) {
-                (mine.level() > theirs.level() ? mine : theirs).enter();
+                enter(mine.level() > theirs.level() ? mine : theirs);
             } else if (mine.level() == 0) {
                 found = compare(mine, theirs);
             } else {
@@ -108,14 +119,40 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
     /** Returns the next difference after one map has ended: all remaining entries of the other map differ. */
     private Difference<V> alone(@Nullable ChunkCursor mine, @Nullable ChunkCursor theirs) {
         if (mine != null) {
-            mine.descend(0);
+            descend(mine);
             return only(mine, true);
         }
         if (theirs == null) {
             throw new IllegalStateException("both maps have ended");
         }
-        theirs.descend(0);
+        descend(theirs);
         return only(theirs, false);
+    }
+
+    private void descend(ChunkCursor side) {
+        while (side.level() > 0) {
+            enter(side);
+        }
+    }
+
+    private void enter(ChunkCursor side) {
+        if (runReader != null && side == runSide) {
+            runReader.enter(side);
+        } else {
+            side.enter();
+        }
+    }
+
+    /** Counts an entry that only one side has, or with null one that both have. */
+    private void countInRun(@Nullable ChunkCursor side) {
+        if (side != runSide) {
+            runSide = side;
+            runLength = 0;
+            runReader = null;
+        }
+        if (side != null && ++runLength == LONG_RUN) {
+            runReader = new ChunkReadAhead<>(loader);
+        }
     }
 
     private @Nullable Difference<V> compare(ChunkCursor mine, ChunkCursor theirs) {
@@ -123,6 +160,7 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
         if (order != 0) {
             return only(order < 0 ? mine : theirs, order < 0);
         }
+        countInRun(null);
         Difference<V> found = mine.chunk().leadsToSame(mine.index(), theirs.chunk(), theirs.index())
                 ? null
                 : new Difference<>(
@@ -135,7 +173,10 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
     }
 
     private Difference<V> only(ChunkCursor place, boolean isLeft) {
-        V value = loader.value(place.chunk(), place.index());
+        countInRun(place);
+        V value = runReader == null
+                ? loader.value(place.chunk(), place.index())
+                : runReader.value(place.chunk(), place.index());
         Difference<V> found =
                 new Difference<>(place.chunk().key(place.index()), isLeft ? value : null, isLeft ? null : value);
         place.skip();

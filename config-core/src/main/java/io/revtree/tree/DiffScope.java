@@ -1,6 +1,7 @@
 package io.revtree.tree;
 
 import io.revtree.schema.ChildField;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,33 @@ public interface DiffScope {
 
     /** Receives a change at this path. */
     void accept(NodeChange change);
+
+    /**
+     * Returns the scope of a place and everything below it.
+     *
+     * @param segments the path of the place, in the tree's own spelling
+     */
+    static DiffScope within(List<String> segments, Consumer<NodeChange> changes) {
+        if (segments.isEmpty()) {
+            return all(changes);
+        }
+        return new DiffScope() {
+            @Override
+            public @Nullable DiffScope below(String segment) {
+                return segment.equals(only()) ? within(segments.subList(1, segments.size()), changes) : null;
+            }
+
+            @Override
+            public String only() {
+                return segments.get(0);
+            }
+
+            @Override
+            public void accept(NodeChange change) {
+                // a change above the place
+            }
+        };
+    }
 
     /** Returns the scope of the whole tree. */
     static DiffScope all(Consumer<NodeChange> changes) {

@@ -500,9 +500,13 @@ public final class Tree {
         return DamageLocation.at(path, () -> {
             Node node = route.locate(context, root);
             ChildField container = route.container();
-            return container == null
-                    ? ContentId.of(node, depth)
-                    : ContentId.of(node.containerOrEmpty(container), depth);
+            if (container == null) {
+                return ContentId.of(node, depth);
+            }
+            // Only a stored schema tells that there is nothing below the children; that of a program may be older.
+            boolean isFlat =
+                    context.followsSchemas() && container.type().children().isEmpty();
+            return context.containerIds().of(node.containerOrEmpty(container), isFlat ? -1 : depth);
         });
     }
 

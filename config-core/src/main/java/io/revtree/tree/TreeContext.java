@@ -25,6 +25,7 @@ public final class TreeContext {
     private final PathIndex pathIndex;
     private final @Nullable Function<BlobId, @Nullable NodeType> schemas;
     private final ConcurrentHashMap<NodeType, NodeCodec> codecs = new ConcurrentHashMap<>();
+    private final ContainerIds containerIds = new ContainerIds();
     private final Set<BlobId> known = ConcurrentHashMap.newKeySet();
 
     /** Creates the context for trees that only this program's schema describes, without an index of paths. */
@@ -110,6 +111,10 @@ public final class TreeContext {
 
     public PathIndex pathIndex() {
         return pathIndex;
+    }
+
+    ContainerIds containerIds() {
+        return containerIds;
     }
 
     ChunkRules rules() {

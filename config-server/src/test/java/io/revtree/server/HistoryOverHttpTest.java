@@ -207,6 +207,31 @@ class HistoryOverHttpTest {
     }
 
     @Test
+    void aDiffEndsAtItsLimit() {
+        network.root.tag("full");
+        network.root.transactVoid(tx -> tx.keys("/devices").toList().forEach(key -> tx.remove("/devices/" + key)));
+
+        assertThat(json(network.get("/v1/diff?from=full")).getAsJsonArray("changes"))
+                .hasSizeGreaterThan(1);
+        assertThat(json(network.get("/v1/diff?from=full&limit=1")).getAsJsonArray("changes"))
+                .hasSize(1);
+        assertThat(network.get("/v1/diff?from=full&limit=1&json_patch=true").statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void thePagesOfAContainerComeWithoutATagOnRequest() {
+        network.root.add("/devices", Device.newBuilder().setId("last").build());
+        var first = network.get("/v1/tree/devices?limit=1&etag=false");
+
+        assertThat(first.headers().firstValue("ETag")).isEmpty();
+        assertThat(network.get(json(first).get("next").getAsString()).headers().firstValue("ETag"))
+                .isEmpty();
+        assertThat(network.get("/v1/tree/devices?limit=1").headers().firstValue("ETag"))
+                .isPresent();
+    }
+
+    @Test
     void aLargeCommitIsShownInPartAndCounted() {
         network.root.transactVoid(transaction -> {
             for (int i = 0; i < 1_234; i++) {

@@ -2,6 +2,7 @@ package io.revtree.service;
 
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,34 @@ import org.jspecify.annotations.Nullable;
  * @param mergeBase the commit that counts as the old state; null if that is the revision that the caller named
  */
 public record Comparison(Changes changes, @Nullable Commit mergeBase) {
+
+    /** Returns the same comparison, which ends after a number of changes. */
+    public Comparison first(int max) {
+        return new Comparison(
+                action -> {
+                    AtomicInteger passed = new AtomicInteger();
+                    try {
+                        changes.forEach(change -> {
+                            action.accept(change);
+                            if (passed.incrementAndGet() == max) {
+                                throw new EnoughException();
+                            }
+                        });
+                    } catch (EnoughException e) {
+                        // the remaining changes are not wanted
+                    }
+                },
+                mergeBase);
+    }
+
+    private static final class EnoughException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        EnoughException() {
+            super("", null, false, false);
+        }
+    }
 
     /** A source of changes. */
     @FunctionalInterface

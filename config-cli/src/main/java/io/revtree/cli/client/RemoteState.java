@@ -138,6 +138,7 @@ class RemoteState implements TreeState {
         return pages(
                         (@Nullable JsonObject last) -> content(container, depth)
                                 .with("container", true)
+                                .with("etag", false)
                                 .with("after", last == null ? null : Answers.text(last, "key")),
                         page -> Answers.list(page, "items", item -> item))
                 .map(item -> answers.node(Answers.member(item, "value")));

@@ -1,7 +1,10 @@
 package io.revtree.cli.completion;
 
+import io.revtree.PageRequest;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.read.LsCommand;
+import io.revtree.service.Page;
+import io.revtree.service.TreeState;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,6 +13,9 @@ final class PathCompletion {
 
     /** Most paths that a shell shows quickly. */
     private static final int PATHS_MAX = 1_000;
+
+    /** Most keys that are read while the user waits. */
+    private static final int KEYS_READ_MAX = 10_000;
 
     private PathCompletion() {}
 
@@ -29,10 +35,20 @@ final class PathCompletion {
     }
 
     private static List<String> below(TreeConnection tree, String parent, String begin) {
-        try (Stream<String> names = LsCommand.names(tree.head(), parent.isEmpty() ? "/" : parent)) {
-            List<String> matching = names.filter(name -> name.startsWith(begin)).toList();
-            return shortened(matching).stream().map(name -> parent + "/" + name).toList();
+        List<String> matching = names(tree.head(), parent.isEmpty() ? "/" : parent, begin).stream()
+                .filter(name -> name.startsWith(begin))
+                .toList();
+        return shortened(matching).stream().map(name -> parent + "/" + name).toList();
+    }
+
+    /** Returns the names below a place, at least those with a beginning; none if there are too many to wait for. */
+    private static List<String> names(TreeState state, String path, String begin) {
+        if (!state.place(path).isContainer()) {
+            return LsCommand.names(state, path).toList();
         }
+        String beforeEscapes = begin.split("%", 2)[0];
+        Page<String> keys = state.keys(path, PageRequest.first(KEYS_READ_MAX).beginningWith(beforeEscapes));
+        return keys.isLast() ? keys.items() : List.of();
     }
 
     /** Returns names, or for very many names only their beginnings up to the first character in which they differ. */

@@ -6,6 +6,8 @@ import io.revtree.cli.CommandLineRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,17 @@ class CompletionTest {
                 .succeeds();
         assertThat(complete("get", "/devices/d")).hasSize(10).startsWith("/devices/device-0", "/devices/device-1");
         assertThat(complete("get", "/devices/device-10")).hasSize(12);
+    }
+
+    @Test
+    void keysAreNotOfferedWhileTooManyBeginWithTheWord() {
+        String devices = IntStream.rangeClosed(0, 10_000)
+                .mapToObj(i -> "{\"id\": \"d" + i + "\"}")
+                .collect(Collectors.joining(",", "{\"devices\": [{\"id\": \"a b\"},", "]}"));
+        revtree.run("import", revtree.file("large.json", devices).toString()).succeeds();
+        assertThat(complete("get", "/devices/d")).isEmpty();
+        assertThat(complete("get", "/devices/d999")).hasSize(11);
+        assertThat(complete("get", "/devices/a%2")).startsWith("/devices/a%20b");
     }
 
     @Test

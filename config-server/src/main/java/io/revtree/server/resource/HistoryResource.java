@@ -107,11 +107,13 @@ public final class HistoryResource {
                 parameters.text("path"),
                 parameters.flag("merge_base"));
         boolean isJsonPatch = parameters.flag("json_patch");
+        int limit =
+                isJsonPatch ? Integer.MAX_VALUE : parameters.number("limit", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
         parameters.refuseOthers();
         if (isJsonPatch) {
             return Reply.text("application/json-patch+json", call.tree().jsonPatch(request) + "\n");
         }
-        Comparison comparison = call.tree().diff(request);
+        Comparison comparison = call.tree().diff(request).first(limit);
         return Reply.object(out -> {
             Commit mergeBase = comparison.mergeBase();
             if (mergeBase != null) {

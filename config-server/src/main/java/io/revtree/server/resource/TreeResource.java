@@ -63,16 +63,18 @@ public final class TreeResource {
         Place place = state.place(path);
         boolean isContainer = parameters.text("container") == null ? place.isContainer() : parameters.flag("container");
         PageRequest page = isContainer ? parameters.page() : null;
+        boolean isTagged = parameters.text("etag") == null || parameters.flag("etag");
         parameters.refuseOthers();
 
-        Supplier<Reply> content =
-                () -> page == null ? node(call, state.get(path, depth)) : list(call, state, place.path(), depth, page);
+        Supplier<Reply> content = () -> page == null
+                ? node(call, state.get(path, depth))
+                : list(call, state, place.path(), depth, page, isTagged);
         if (isContainer != place.isContainer()) {
             return content.get(); // which the service refuses, also for an absent node
         }
-        String tag = state.tag(path, depth).toString();
-        Reply reply = Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get();
-        return reply.tagged(tag).showing(state.commit()).with("Vary", BinaryValues.HEADER);
+        String tag = isTagged ? state.tag(path, depth).toString() : null;
+        Reply reply = tag != null && Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get();
+        return (tag == null ? reply : reply.tagged(tag)).showing(state.commit()).with("Vary", BinaryValues.HEADER);
     }
 
     private static Reply node(Call call, Message node) {
@@ -81,7 +83,8 @@ public final class TreeResource {
                 : Reply.text(Reply.JSON, call.tree().codec().pretty(node) + "\n");
     }
 
-    private static Reply list(Call call, TreeState state, ConfigPath container, int depth, PageRequest page) {
+    private static Reply list(
+            Call call, TreeState state, ConfigPath container, int depth, PageRequest page, boolean isTagged) {
         Page<String> keys = state.keys(container.toString(), page);
         TreeJson json = call.json();
         return Reply.object(out -> {
@@ -99,7 +102,8 @@ public final class TreeResource {
                         .value(url
                                 + (url.contains("?") ? "&" : "?")
                                 + TreeUrl.nextPage(state.commit(), keys.last(), page)
-                                + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth)));
+                                + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth))
+                                + (isTagged ? "" : "&etag=false"));
             }
         });
     }

@@ -4,12 +4,13 @@ import {asProblem, Problem, tagOf} from './api.js';
 
 /**
  * Returns the entity tag of a place in a commit. A position means something only in its list, so it has the list's tag.
+ * A container has no own fields, and only its whole tag is known without reading all children.
  * @param {Place} place
  * @param {string} at
  * @param {keyof Tags} scope
  */
-const tag = ({path, list}, at, scope) =>
-  tagOf('/v1/tree', {path: list ?? path, at, depth: list || scope === 'whole' ? 'all' : 0});
+const tag = ({path, list, container}, at, scope) =>
+  tagOf('/v1/tree', {path: list ?? path, at, depth: list || container || scope === 'whole' ? 'all' : 0});
 
 /**
  * @param {Place} place

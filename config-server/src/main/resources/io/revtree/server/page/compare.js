@@ -7,6 +7,7 @@ import * as places from './places.js';
 import {changes, commitLink, differing, shown} from './values.js';
 
 const SHOWN = 500;
+const COUNTED = 5000;
 const SUGGESTED = 100;
 
 /**
@@ -85,7 +86,13 @@ export async function compareView(page, url) {
  */
 async function states(path, from, to, isFromMergeBase) {
   /** @type {Changes & {merge_base?: Commit}} */
-  const diff = await get('/v1/diff', {from, to, path: path === '/' ? '' : path, merge_base: String(isFromMergeBase)});
+  const diff = await get('/v1/diff', {
+    from,
+    to,
+    path: path === '/' ? '' : path,
+    merge_base: String(isFromMergeBase),
+    limit: COUNTED + 1,
+  });
   return html`${
     diff.merge_base
       ? html`<p class="note state">
@@ -93,7 +100,8 @@ async function states(path, from, to, isFromMergeBase) {
         </p>`
       : nothing
   }
-  ${changes(diff.changes.slice(0, SHOWN), diff.change_count)}`;
+  ${changes(diff.changes.slice(0, SHOWN), diff.change_count > COUNTED ? SHOWN : diff.change_count)}
+  ${diff.change_count > COUNTED ? html`<p class="note">… and thousands of changes more. Give a path to compare a part.</p>` : nothing}`;
 }
 
 /**

@@ -29,7 +29,7 @@ export async function container(page, url, seen) {
   const key = url.searchParams.get('key') ?? '';
   /** @type {[Items<ChildItem>, Place]} */
   const [{items, next}, parent] = await Promise.all([
-    get('/v1/tree', {path, at: at || head, limit: ROWS, after, begins: key}),
+    get('/v1/tree', {path, at: at || head, limit: ROWS, after, begins: key, etag: 'false'}),
     get('/v1/schema', {path: places.above(path), at: at || head}),
   ]);
   const count = parent.children.find((child) => child.name === places.segments(path).at(-1))?.count ?? 0;

@@ -138,7 +138,7 @@ async function listsWith(key, at) {
       .map(async ({name}) => {
         const path = `/${name}`;
         /** @type {Items<ChildItem>} */
-        const {items, next} = await get('/v1/tree', {path, at, limit: BEGINNINGS, begins: key});
+        const {items, next} = await get('/v1/tree', {path, at, limit: BEGINNINGS, begins: key, etag: 'false'});
         return {path, next, items: items.map((item) => ({path: places.child(path, item.key), value: item.value}))};
       }),
   );

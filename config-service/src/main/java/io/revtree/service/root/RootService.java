@@ -6,7 +6,6 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
 import io.revtree.NodeNotFoundException;
@@ -24,7 +23,6 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -86,14 +84,8 @@ public final class RootService implements TreeService {
         if (path == null) {
             return new Comparison(diff::forEach, mergeBase);
         }
-        ConfigPath place = diff.canonicalPath(path);
-        return new Comparison(
-                action -> diff.forEach(change -> {
-                    if (ConfigPath.parse(change.path()).startsWith(place)) {
-                        action.accept(change);
-                    }
-                }),
-                mergeBase);
+        String place = diff.canonicalPath(path).toString();
+        return new Comparison(action -> diff.forEachWithin(place, action), mergeBase);
     }
 
     @Override
@@ -126,17 +118,7 @@ public final class RootService implements TreeService {
     public List<ConfigChange> summary(Commit commit, @Nullable String path, int max) {
         try {
             ConfigDiff diff = diffOf(commit);
-            if (diff == null || path == null) {
-                return diff == null ? List.of() : diff.changes(max);
-            }
-            ConfigPath place = diff.canonicalPath(path);
-            List<ConfigChange> first = new ArrayList<>();
-            diff.forEach(change -> {
-                if (first.size() < max && ConfigPath.parse(change.path()).startsWith(place)) {
-                    first.add(change);
-                }
-            });
-            return first;
+            return diff == null ? List.of() : diff.changesWithin(path == null ? "/" : path, max);
         } catch (PrunedRevisionException | NodeNotFoundException e) {
             return List.of();
         }
