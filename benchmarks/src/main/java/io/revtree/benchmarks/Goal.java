@@ -211,10 +211,37 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     SERVER.stream(),
+                    Stream.of(1_000, 10_000).flatMap(Goal::largeTree),
                     Arrays.stream(Engine.values()).flatMap(Goal::figuresOf),
                     REDIS_CLIENTS.stream())
             .flatMap(goals -> goals)
             .toList();
+
+    private static Stream<Goal> largeTree(int tags) {
+        return Stream.of(
+                largeTree(tags, "set a tag", "store calls", 10, "tagCalls"),
+                largeTree(tags, "read for that", "KB", 1, "tagKilobytes"),
+                largeTree(tags, "create a branch", "store calls", 15, "branchCalls"),
+                largeTree(tags, "read for that", "KB", 5, "branchKilobytes"),
+                largeTree(tags, "merge a recent branch", "store calls", 60, "mergeCalls"),
+                largeTree(tags, "read for that", "KB", 100, "mergeKilobytes"),
+                largeTree(tags, "list all tags", "store calls", 15, "listCalls"),
+                largeTree(tags, "read for that", "KB", Double.NaN, "listKilobytes"),
+                largeTree(tags, "diff of one child among all added", "store calls", 20, "placeDiffCalls"),
+                largeTree(tags, "read for that", "KB", 20, "placeDiffKilobytes"),
+                largeTree(tags, "diff of 20,000 added children", "store calls", 100, "importDiffCalls"),
+                largeTree(tags, "read for that", "KB", Double.NaN, "importDiffKilobytes"),
+                largeTree(tags, "a commit that matches one of the watches", "ms", Double.NaN, "oneWatchMillis"),
+                largeTree(tags, "a commit that matches all watches", "ms", Double.NaN, "allWatchesMillis"));
+    }
+
+    private static Goal largeTree(int tags, String job, String unit, double bound, String counter) {
+        return atMost(
+                number(tags) + " tags and watches: " + job,
+                unit,
+                bound,
+                figures -> figures.counter("LargeTrees.smallJobs", counter, "tags=" + tags));
+    }
 
     private static Stream<Goal> checks(int children, boolean transactions) {
         String name = (transactions ? "transactions" : "edits") + " of one of " + number(children) + ": ";
