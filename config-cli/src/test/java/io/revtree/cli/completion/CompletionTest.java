@@ -95,11 +95,11 @@ class CompletionTest {
     void keysAreNotOfferedWhileTooManyBeginWithTheWord() {
         String devices = IntStream.rangeClosed(0, 10_000)
                 .mapToObj(i -> "{\"id\": \"d" + i + "\"}")
-                .collect(Collectors.joining(",", "{\"devices\": [{\"id\": \"a b\"},", "]}"));
+                .collect(Collectors.joining(",", "{\"devices\": [{\"id\": \"a/b\"},", "]}"));
         revtree.run("import", revtree.file("large.json", devices).toString()).succeeds();
         assertThat(complete("get", "/devices/d")).isEmpty();
         assertThat(complete("get", "/devices/d999")).hasSize(11);
-        assertThat(complete("get", "/devices/a%2")).startsWith("/devices/a%20b");
+        assertThat(complete("get", "/devices/a%2")).startsWith("/devices/a%2Fb");
     }
 
     @Test
