@@ -1,6 +1,5 @@
 package io.revtree;
 
-import io.revtree.tree.Tree;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +22,12 @@ public final class CommitOutcome {
         UNCHANGED
     }
 
-    /** The trees before and after a commit, as the process that made it has them in memory. */
-    record Trees(Tree before, Tree after) {}
-
     private final Kind kind;
     private final Commit commit;
     private final CommitId previous;
-    private final @Nullable Trees trees;
+
+    /** An opaque token by which the root that made the commit finds its changes in memory. */
+    private final @Nullable Object receipt;
 
     /**
      * Creates an outcome.
@@ -42,11 +40,11 @@ public final class CommitOutcome {
         this(kind, commit, previous, null);
     }
 
-    private CommitOutcome(Kind kind, Commit commit, CommitId previous, @Nullable Trees trees) {
+    private CommitOutcome(Kind kind, Commit commit, CommitId previous, @Nullable Object receipt) {
         this.kind = kind;
         this.commit = commit;
         this.previous = previous;
-        this.trees = trees;
+        this.receipt = receipt;
     }
 
     /**
@@ -76,13 +74,13 @@ public final class CommitOutcome {
         return previous;
     }
 
-    CommitOutcome between(Tree before, Tree after) {
-        return new CommitOutcome(kind, commit, previous, new Trees(before, after));
+    CommitOutcome withReceipt(Object token) {
+        return new CommitOutcome(kind, commit, previous, token);
     }
 
     @Nullable
-    Trees trees() {
-        return trees;
+    Object receipt() {
+        return receipt;
     }
 
     @Override

@@ -27,6 +27,9 @@ public final class ConfigDiff {
     private final Tree from;
     private final Tree to;
 
+    /** Two trees that may be compared later. */
+    record Sides(Tree from, Tree to) {}
+
     ConfigDiff(Tree from, Tree to) {
         TreeContext common = TreeDiff.commonContext(from, to);
         this.from = from.in(common);

@@ -355,10 +355,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public ConfigDiff diff(CommitOutcome outcome) {
         repository().checkOpen();
-        CommitOutcome.Trees trees = outcome.trees();
-        return trees == null
-                ? diff(outcome.previous().toString(), outcome.commit().id().toString())
-                : new ConfigDiff(trees.before(), trees.after());
+        return outcome.receipt() instanceof ConfigDiff.Sides sides
+                ? new ConfigDiff(sides.from(), sides.to())
+                : diff(outcome.previous().toString(), outcome.commit().id().toString());
     }
 
     /**
