@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.refs.CollectionEpochs;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.Everything;
@@ -515,8 +516,8 @@ class CommittingTest {
     @Test
     void aWriterThatAlwaysLosesTheHeadGivesUpWithoutATrace() {
         for (int i = 1; i <= 200; i++) {
-            String key = "x" + i;
-            store.before(Call.PUBLISH, i, () -> other.add("/adapters", Sample.adapter(key)));
+            long epoch = i; // another root would wait for its turn; a collection moves the head without one
+            store.before(Call.PUBLISH, i, () -> new CollectionEpochs(store).raise(epoch));
         }
         assertThatThrownBy(() -> root.remove("/adapters/1")).isInstanceOf(ContentionException.class);
         store.heal();

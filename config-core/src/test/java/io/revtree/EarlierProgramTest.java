@@ -12,6 +12,7 @@ import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,28 @@ class EarlierProgramTest {
         create(2).close();
 
         assertThatThrownBy(this::loadEarlier).hasMessageContainingAll("format 2", "use a newer version");
+    }
+
+    @Test
+    void itVerifiesCollectsAndCopiesWhileWritersOfThisReleaseTakeTurns() {
+        create(1).close();
+        Object root = loadEarlier();
+        try (ContendedBranch writers = new ContendedBranch(store)) {
+            for (int i = 0; i < 5; i++) {
+                writers.awaitQueue();
+                assertThat(earlier.call(earlier.callStatic("ConfigRoot", "verify", store), "isSound"))
+                        .isEqualTo(true);
+                assertThat(((Map<?, ?>) earlier.call(root, "branches")).keySet().toArray())
+                        .containsExactly("main");
+                writers.awaitQueue();
+                pruneAndCollectEarlier(root, Duration.ofHours(1));
+            }
+            writers.awaitQueue();
+            earlier.callStatic("ConfigRoot", "copy", store, other);
+        }
+        assertThat(other.listRefs("heads/")).containsOnlyKeys("heads/main");
+        assertSound(store);
+        assertSound(other);
     }
 
     @Test

@@ -204,12 +204,20 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
             redisClients("100,000 added in one commit", "adds"),
             redisClients("all 100,000 read with nothing in memory", "reads"));
 
+    private static final List<Goal> WRITERS = List.of(
+            atMost("16 writers of 4 threads, store 2 ms away: refused", "commits", 0, writers("refused")),
+            atMost("their longest wait", "ms", 1_000, writers("longestMillis")),
+            atLeast("the slowest of them, relative to an equal share", "times", 0.5, writers("leastShare")),
+            atLeast("all of them together", "commits/s", Double.NaN, writers("perSecond")),
+            atLeast("that relative to one of them alone", "times", 0.7, writers("ratio")));
+
     static final List<Goal> ALL = Stream.of(
                     EMBEDDED.stream(),
                     LongHistory.goals(),
                     IndexedUpdates.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
+                    WRITERS.stream(),
                     SERVER.stream(),
                     Stream.of(1_000, 10_000).flatMap(Goal::largeTree),
                     Arrays.stream(Engine.values()).flatMap(Goal::figuresOf),
@@ -241,6 +249,10 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                 unit,
                 bound,
                 figures -> figures.counter("LargeTrees.smallJobs", counter, "tags=" + tags));
+    }
+
+    private static ToDoubleFunction<Figures> writers(String counter) {
+        return figures -> figures.counter("ContendingWriters.besideOne", counter, "writers=16x4");
     }
 
     private static Stream<Goal> checks(int children, boolean transactions) {

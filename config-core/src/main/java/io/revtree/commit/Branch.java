@@ -11,6 +11,7 @@ import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.thread.SystemCalls;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
@@ -35,9 +36,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *       moves the head by compare-and-set from the value that was read to that of the highest draft.
  *   <li><b>Resolve</b> (also {@link Publisher}). If the store does not confirm the publish, the head is read again. While it has not moved, the
  *       same batch is sent again: should the first request land after all, the second one finds its own commit as the
- *       head. If the head has moved, the new commits are searched for the transaction's id. If the id is there, the
- *       batch has landed. If not, the batch never will, because the value that it expected is gone, and every draft is
- *       built again on the new head.
+ *       head. If the head has moved and an answer was lost, the new commits are searched for the transaction's id. If the
+ *       id is there, the batch has landed. Otherwise the batch never will, because the value that it expected is gone, and
+ *       every draft is built again on the new head. Processes that keep meeting take turns: see {@link FairScheduler}.
  * </ol>
  *
  * Retries are bounded. When they run out, a commit throws ContentionException or StoreUnavailableException if nothing
@@ -53,6 +54,7 @@ public final class Branch {
     private final SharedRead sharedRead = new SharedRead(this::readHead, SharedRead.PATIENCE_NANOS);
     private final Drafter drafter;
     private final GroupCommit groupCommit;
+    private final FairScheduler scheduler;
     private final Publisher publisher;
     private final CommitReports reports;
     private final CommitFollower follower;
@@ -75,7 +77,8 @@ public final class Branch {
         this.drafter = new Drafter(repository, name, this::head, this::limited);
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
-        this.publisher = new Publisher(repository, name, headReader, groupCommit, listeners, follower);
+        this.scheduler = new FairScheduler(repository, name, groupCommit, headReader, this::refresh);
+        this.publisher = new Publisher(repository, name, headReader, groupCommit, scheduler, listeners, follower);
         this.reports = new CommitReports(name, repository.settings().observer());
         this.checks = repository.checks();
         this.hooks = new Hooks(
@@ -223,6 +226,7 @@ public final class Branch {
 
     /** Builds the draft of a commit and passes it to the queue. */
     private void draft(PendingCommit pending) {
+        long began = SystemCalls.nanoTime();
         Draft draft;
         try {
             draft = drafter.draft(Objects.requireNonNull(pending.base), pending);
@@ -230,6 +234,7 @@ public final class Branch {
             groupCommit.draftFailed(pending, e);
             return;
         }
+        scheduler.drafted(SystemCalls.nanoTime() - began);
         groupCommit.drafted(pending, draft);
     }
 }

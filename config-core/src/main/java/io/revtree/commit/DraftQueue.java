@@ -109,6 +109,16 @@ final class DraftQueue {
         return true;
     }
 
+    /** Returns the number of commits that wait. */
+    int size() {
+        return waiting.size();
+    }
+
+    /** Returns whether no commit waits and no draft is being built. */
+    boolean isEmpty() {
+        return waiting.isEmpty() && drafting == null;
+    }
+
     /** Wakes the thread that has waited longest. */
     void wakeFirst() {
         PendingCommit first = waiting.peek();

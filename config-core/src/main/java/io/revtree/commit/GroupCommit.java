@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * arrival.
  *
  * <p>{@link DraftQueue} decides which thread builds the next draft, {@link DraftStack} holds the drafts, and
- * {@link PublishPacing} decides whether a leader waits for more of them.
+ * {@link PublishPacing} decides whether a leader waits for more of them. {@link FairScheduler} pauses all of this while
+ * another process has the turn.
  */
 final class GroupCommit {
 
@@ -56,6 +57,9 @@ final class GroupCommit {
     private final DraftQueue queue = new DraftQueue();
     private final PublishPacing pacing = new PublishPacing();
     private final DraftStack drafts;
+
+    /** True while no draft and no batch may begin, because another process has the turn. */
+    private boolean paused;
 
     GroupCommit(String branch, StoreLimits limits, long timeoutNanos, BranchHead head) {
         this.branch = branch;
@@ -111,6 +115,41 @@ final class GroupCommit {
 
     // Scheduling
 
+    /** Lets no draft and no batch begin until {@link #resume}. Commits wait where they can be withdrawn. */
+    void pause() {
+        synchronized (lock) {
+            paused = true;
+        }
+    }
+
+    /** Lets commits go on, on the newest known head. */
+    void resume() {
+        synchronized (lock) {
+            paused = false;
+            PendingCommit lowest = drafts.lowest();
+            if (lowest != null && !drafts.isPublishing() && lowest.draft().base() != drafts.head()) {
+                redraftReady();
+            }
+            pacing.expect(waitingCount());
+            wakeLowest();
+            queue.wakeFirst();
+        }
+    }
+
+    /** Returns the number of commits that wait for their draft or for a batch. */
+    int waitingCount() {
+        synchronized (lock) {
+            return queue.size() + drafts.readyCount();
+        }
+    }
+
+    /** Returns whether no commit is under way. */
+    boolean isIdle() {
+        synchronized (lock) {
+            return queue.isEmpty() && drafts.readyCount() == 0 && !drafts.isPublishing();
+        }
+    }
+
     /** Registers a commit of the calling thread. */
     PendingCommit enter(CommitInfo info, CommitAttempt attempt) {
         if (queue.draftingInThisThread() != null) {
@@ -149,7 +188,7 @@ final class GroupCommit {
             endIfOverdue(pending);
         }
         // Build the draft, if no other thread is building one.
-        if (pending.state == PendingCommit.State.WAITING && queue.startDraft(pending, branch)) {
+        if (pending.state == PendingCommit.State.WAITING && !paused && queue.startDraft(pending, branch)) {
             pending.state = PendingCommit.State.DRAFTING;
             pending.base = drafts.top();
             return Step.DRAFT;
@@ -178,7 +217,7 @@ final class GroupCommit {
      * Returns whether a thread whose draft is ready may lead. It need not have the lowest draft: that thread may sleep.
      */
     private boolean mayLead() {
-        return !drafts.isPublishing() && pacing.lingerNanos(drafts.readyCount()) <= 0;
+        return !paused && !drafts.isPublishing() && pacing.lingerNanos(drafts.readyCount()) <= 0;
     }
 
     /** Returns the commits that the leader publishes, lowest draft first. */
@@ -226,10 +265,10 @@ final class GroupCommit {
     private long waitNanos(PendingCommit pending) {
         long now = SystemCalls.nanoTime();
         long nanos = pending.deadlineNanos - now;
-        if (queue.isNextAfterUserCode(pending)) {
+        if (!paused && queue.isNextAfterUserCode(pending)) {
             nanos = Math.min(nanos, queue.userCodeDeadlineNanos() - now);
         }
-        if (drafts.lowest() == pending && !drafts.isPublishing() && pacing.isLingering()) {
+        if (!paused && drafts.lowest() == pending && !drafts.isPublishing() && pacing.isLingering()) {
             nanos = Math.min(nanos, pacing.lingerNanos(drafts.readyCount()));
         }
         return Math.max(nanos, 1);
@@ -341,6 +380,14 @@ final class GroupCommit {
             redraftAll(batch);
         }
         wakeDone(batch);
+    }
+
+    /** Requeues a batch that was not sent. */
+    void deferred(List<PendingCommit> batch) {
+        synchronized (lock) {
+            drafts.endBatch();
+            redraftAll(batch);
+        }
     }
 
     /** Requeues a batch in which an unidentified commit cannot be published, so that each is published alone. */

@@ -28,6 +28,9 @@ final class PublishPacing {
     /** The number of drafts at which a leader stops lingering. */
     private int lingerFor;
 
+    /** How long a leader may linger, by the last publish. */
+    private long lingerNanosMax;
+
     /** Notes that a publish starts. */
     void publishStarted() {
         lingerUntilNanos = 0;
@@ -41,11 +44,15 @@ final class PublishPacing {
      * @param ready the number of drafts for the next publish
      */
     void publishEnded(int published, int ready) {
-        long now = SystemCalls.nanoTime();
-        long lingerNanos = Math.min((now - startedNanos) / LINGER_PART, LINGER_NANOS_MAX);
-        if (lingerNanos >= SHORT_NANOS) {
-            lingerUntilNanos = now + lingerNanos;
-            lingerFor = published + ready;
+        lingerNanosMax = Math.min((SystemCalls.nanoTime() - startedNanos) / LINGER_PART, LINGER_NANOS_MAX);
+        expect(published + ready);
+    }
+
+    /** Lets the next leader linger until so many drafts are ready. */
+    void expect(int drafts) {
+        if (lingerNanosMax >= SHORT_NANOS) {
+            lingerUntilNanos = SystemCalls.nanoTime() + lingerNanosMax;
+            lingerFor = drafts;
         }
     }
 

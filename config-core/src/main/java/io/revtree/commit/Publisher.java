@@ -31,6 +31,7 @@ final class Publisher {
     private final String ref;
     private final HeadReader headReader;
     private final GroupCommit groupCommit;
+    private final FairScheduler scheduler;
     private final List<BranchListener> listeners;
     private final CommitFollower follower;
 
@@ -43,6 +44,7 @@ final class Publisher {
             String name,
             HeadReader headReader,
             GroupCommit groupCommit,
+            FairScheduler scheduler,
             List<BranchListener> listeners,
             CommitFollower follower) {
         this.follower = follower;
@@ -52,6 +54,7 @@ final class Publisher {
         this.ref = HeadRef.PREFIX + name;
         this.headReader = headReader;
         this.groupCommit = groupCommit;
+        this.scheduler = scheduler;
         this.listeners = listeners;
     }
 
@@ -90,6 +93,7 @@ final class Publisher {
 
         private final Map<BlobId, byte[]> blobs;
         private final Retries retries = new Retries(TRIES_MAX);
+        private final long startedNanos = SystemCalls.nanoTime();
         private int unavailable;
         private @Nullable RuntimeException lastFault;
 
@@ -114,6 +118,10 @@ final class Publisher {
         }
 
         void run() {
+            if (target != base && scheduler.defers(base)) {
+                groupCommit.deferred(batch);
+                return;
+            }
             // Send the batch until it is known to have landed. If it has not, its commits are completed or requeued.
             BranchHead landed = land();
             if (landed == null) {
@@ -133,6 +141,7 @@ final class Publisher {
                 }
             }
             // Let the committing threads return.
+            scheduler.landed(batch, SystemCalls.nanoTime() - startedNanos);
             groupCommit.landed(batch);
         }
 
@@ -152,12 +161,10 @@ final class Publisher {
                     BranchHead now = headReader.read(base);
                     if (!Arrays.equals(now.value(), base.value())) {
                         // The head has moved, perhaps by this batch, whose answer was lost.
-                        if (isAmongAncestors(now)) {
+                        if (doubt != null && isAmongAncestors(now)) {
                             return now;
                         }
-                        // Another writer was faster. Back off, then draft everything again on the newest head.
-                        Retries.pause(losses.getAndIncrement());
-                        groupCommit.lost(batch, headReader.read(base));
+                        lost(now);
                         return null;
                     }
                 } catch (RuntimeException e) {
@@ -174,6 +181,15 @@ final class Publisher {
                             : new ContentionException("the store refused to move branch '" + name + "' "
                                     + retries.made() + " times in a row; nothing was committed, try again later"));
             return null;
+        }
+
+        /** Another writer was faster. Backs off, and has everything drafted again on the newest head, in a turn if need be. */
+        private void lost(BranchHead now) {
+            long nanos = SystemCalls.nanoTime() - startedNanos;
+            int before = losses.getAndIncrement();
+            Retries.pause(before);
+            boolean waits = scheduler.lost(before + 1, now, nanos);
+            groupCommit.lost(batch, waits || before == 0 ? now : headReader.read(now));
         }
 
         /**
@@ -213,14 +229,13 @@ final class Publisher {
                             != null;
                 }
             }
-            // Fast-forwards leave no transaction to look for. Unless an answer was lost, another writer made them.
+            // Fast-forwards leave no transaction to look for.
             Commits commits = repository.commits();
-            return doubt != null
-                    && PruneRetry.read(
-                            "history",
-                            commits.reloadCuts(),
-                            commits::reloadCuts,
-                            cuts -> commits.by(cuts).isFirstParentAncestor(target.commit(), now.commit()));
+            return PruneRetry.read(
+                    "history",
+                    commits.reloadCuts(),
+                    commits::reloadCuts,
+                    cuts -> commits.by(cuts).isFirstParentAncestor(target.commit(), now.commit()));
         }
 
         private void fail(RuntimeException e) {

@@ -17,7 +17,10 @@ import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import io.revtree.thread.Retries;
 import io.revtree.tree.Tree;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,9 @@ public final class SideBranch {
     private final Message empty;
     private final SideHeadRef ref;
     private final HeadReader headReader;
+
+    /** Kept from one commit to the next, because it holds this process's place among the writers. */
+    private final AtomicReference<@Nullable Branch> branch = new AtomicReference<>();
 
     /**
      * Prepares to work on a side branch, without asking the store.
@@ -96,7 +102,7 @@ public final class SideBranch {
                 continue;
             }
             try {
-                return new Branch(repository, name, value, CommitFollower.NONE)
+                return branchAt(value)
                         .commit(newInfo(), head -> update(head, change.apply(head.tree())))
                         .next()
                         .tree();
@@ -114,6 +120,19 @@ public final class SideBranch {
     /** Deletes the branch, also a damaged one; returns false if there is none. */
     public boolean delete() {
         return ref.delete();
+    }
+
+    /** Returns the branch, at a head that is not older than a value of its ref. */
+    private Branch branchAt(byte[] value) {
+        Branch known = branch.get();
+        if (known == null) {
+            Branch opened = new Branch(repository, name, value, CommitFollower.NONE);
+            return Objects.requireNonNullElse(branch.compareAndExchange(null, opened), opened);
+        }
+        if (!Arrays.equals(value, known.head().value())) {
+            known.refresh();
+        }
+        return known;
     }
 
     private static BranchUpdate update(BranchHead head, Tree tree) {

@@ -51,9 +51,18 @@ public final class ObjectReader {
     /**
      * Reads a few objects of any kind with one call to the store, because each of them will be read soon. Missing ones are
      * looked for again then.
+     *
+     * @return the stored bytes of the objects that exist, unchecked
      */
-    public void readAhead(List<BlobId> ids) {
-        ahead.putAll(store.readBlobs(ids));
+    public Map<BlobId, byte[]> readAhead(List<BlobId> ids) {
+        Map<BlobId, byte[]> read = store.readBlobs(ids);
+        ahead.putAll(read);
+        return read;
+    }
+
+    /** Frees objects from {@link #readAhead} that were not needed after all. */
+    public void dropAhead(List<BlobId> ids) {
+        ids.forEach(ahead::remove);
     }
 
     /**

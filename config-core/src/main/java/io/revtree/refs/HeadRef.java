@@ -83,13 +83,29 @@ public record HeadRef(BlobId commit, long sequence, long epoch, long birth, long
 
     /** Encodes the value of the ref. */
     public byte[] value() {
+        return encoded().build().toByteArray();
+    }
+
+    /** Encodes the value with the mark of a writer that has the turn. No other method keeps the mark. */
+    public byte[] claimedValue() {
+        return encoded().setClaimed(true).build().toByteArray();
+    }
+
+    /** Returns whether a value of the ref has the mark of {@link #claimedValue}. */
+    public static boolean isClaimed(byte[] value) {
+        try {
+            return RefProtos.Head.parseFrom(value).getClaimed();
+        } catch (InvalidProtocolBufferException e) {
+            return false;
+        }
+    }
+
+    private RefProtos.Head.Builder encoded() {
         return RefProtos.Head.newBuilder()
                 .setCommit(RefValues.bytes(commit))
                 .setSequence(sequence)
                 .setEpoch(epoch)
                 .setBirth(birth)
-                .setPendingUntil(pendingUntil)
-                .build()
-                .toByteArray();
+                .setPendingUntil(pendingUntil);
     }
 }

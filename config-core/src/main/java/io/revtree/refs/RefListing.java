@@ -75,6 +75,7 @@ public final class RefListing {
         Map<String, Object> identities = new HashMap<>();
         refs.forEach((ref, value) -> identities.put(ref, identity(ref, value)));
         SideRefs.DERIVED.forEach(identities::remove);
+        identities.keySet().removeIf(ref -> WriterQueueRef.isQueue(ref, refs.get(ref)));
         return identities;
     }
 

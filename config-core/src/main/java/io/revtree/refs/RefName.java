@@ -28,7 +28,8 @@ public final class RefName {
      * @throws InvalidNameException if the name is not allowed
      */
     public static String check(String name) {
-        String problem = problem(name);
+        String problem =
+                WriterQueueRef.isReserved(HeadRef.PREFIX + name) ? "it is reserved for Revtree" : problem(name);
         if (problem != null) {
             throw new InvalidNameException("'" + shown(name) + "' cannot name a branch or a tag: " + problem);
         }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,10 @@ public final class Repository {
     private final byte @Nullable [] openedHead;
     private volatile int formatVersion;
     private volatile boolean closed;
+    private final List<Runnable> closing = new CopyOnWriteArrayList<>();
+
+    /** The repository whose end is that of this one: itself, or that of the users for a side branch. */
+    private Repository owner = this;
 
     /**
      * Creates an open tree.
@@ -136,8 +141,10 @@ public final class Repository {
      * own schema, and none of the program's checks and observers.
      */
     public Repository ofSideBranch(TreeSchema schema) {
-        return new Repository(
+        Repository side = new Repository(
                 store, settings.ofSideBranch(), meta, context.reader(), schema, Schemas.encode(schema), true, null);
+        side.owner = this;
+        return side;
     }
 
     /** Returns the newest commit of each branch, by name. */
@@ -295,6 +302,18 @@ public final class Repository {
     /** Closes this repository; closing it again has no effect. */
     public void close() {
         closed = true;
+        closing.forEach(Runnable::run);
+    }
+
+    /** Returns whether this repository was closed. */
+    public boolean isClosed() {
+        return owner.closed;
+    }
+
+    /** Registers an action that {@link #close} runs, while the store is still open. */
+    public Registration onClose(Runnable action) {
+        owner.closing.add(action);
+        return () -> owner.closing.remove(action);
     }
 
     /**
@@ -306,6 +325,11 @@ public final class Repository {
         if (closed) {
             throw new IllegalStateException("the root is closed; open another one");
         }
+    }
+
+    /** Returns the reader of objects, with its cache. */
+    public ObjectReader reader() {
+        return context.reader();
     }
 
     /** Returns the checks of all branches. */

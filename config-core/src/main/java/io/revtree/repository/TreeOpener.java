@@ -21,6 +21,7 @@ import io.revtree.refs.RefName;
 import io.revtree.refs.RefWriter;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
+import io.revtree.refs.WriterQueueRef;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -154,7 +155,9 @@ public final class TreeOpener {
     private @Nullable HeadRef someHead() {
         HeadRef found = null;
         for (Map.Entry<String, byte[]> ref : store.listRefs(HeadRef.PREFIX).entrySet()) {
-            if (SideRefs.isUsersHead(ref.getKey()) && (found == null || found.isPending())) {
+            if (SideRefs.isUsersHead(ref.getKey())
+                    && !WriterQueueRef.isQueue(ref.getKey(), ref.getValue())
+                    && (found == null || found.isPending())) {
                 found = HeadRef.parse(ref.getKey(), ref.getValue());
             }
         }

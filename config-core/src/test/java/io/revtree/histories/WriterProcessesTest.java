@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.behaviours.TestStore;
+import io.revtree.refs.WriterQueueRef;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.io.IOException;
@@ -63,6 +64,12 @@ class WriterProcessesTest {
                     Checker checker = new Checker(what, false, journals);
                     checker.check(root);
                     assertThat(checker.landed()).as(what).isGreaterThan(ATTEMPTS);
+                    // A killed process may have had the turn, or a place in a queue.
+                    root.collectGarbage();
+                    assertThat(store.listRefs(""))
+                            .as(what)
+                            .allSatisfy((ref, value) -> assertThat(WriterQueueRef.isQueue(ref, value))
+                                    .isFalse());
                 }
             }
         }

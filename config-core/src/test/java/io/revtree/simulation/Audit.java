@@ -11,6 +11,7 @@ import io.revtree.histories.Checker;
 import io.revtree.histories.Journal;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.StoreMeta;
+import io.revtree.refs.WriterQueueRef;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -155,6 +156,10 @@ final class Audit {
             Object unused = root.prune(Retention.lastCommits(2).grace(Duration.ZERO));
         }
         Object unused = root.collectGarbage();
+        assertThat(store.listRefs(""))
+                .as("%s: refs after a collection", what)
+                .allSatisfy((ref, value) ->
+                        assertThat(WriterQueueRef.isQueue(ref, value)).isFalse());
         Set<BlobId> left = new HashSet<>(store.scanBlobs().toList());
         Set<BlobId> reached = new ReachableObjects()
                 .of(

@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.refs.WriterQueueRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreMoment;
 import java.time.Duration;
@@ -194,6 +195,29 @@ class SimulationTest {
             boolean twice = moved && scheduler().random().nextInt(3) == 0;
             return twice ? super.moveRef(name, expected, next) : moved;
         }
+    }
+
+    /** Store that ends the run when a queue of several writers moves. */
+    private static final class TurnWatchingStore extends SimulatedStore {
+
+        TurnWatchingStore(SimulatedState state, Scheduler scheduler, Faults faults) {
+            super(state, scheduler, faults);
+        }
+
+        @Override
+        boolean moveRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
+            WriterQueueRef queue = WriterQueueRef.isQueue(name, expected) ? WriterQueueRef.parse(expected) : null;
+            if (queue != null && queue.writers().size() > 1) {
+                scheduler().failed(new AssertionError("writers queue"));
+            }
+            return super.moveRef(name, expected, next);
+        }
+    }
+
+    @Test
+    void writersTakeTurnsInSomeRuns() throws Exception {
+        assertThat(firstBroken(TurnWatchingStore::new).values())
+                .anySatisfy(end -> assertThat(end).hasMessage("writers queue"));
     }
 
     @Test

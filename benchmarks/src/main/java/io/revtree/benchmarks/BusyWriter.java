@@ -1,0 +1,119 @@
+package io.revtree.benchmarks;
+
+import io.revtree.ConfigRoot;
+import io.revtree.ContentionException;
+import io.revtree.Schema;
+import io.revtree.benchmarks.proto.Fleet;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One of several writers of a tree: a root with a cache of its own, whose threads update children without a pause. No two
+ * threads update the same child, but the children of all threads are mixed in the container. It uses only what release
+ * 0.2 has, so that it also runs with the jar of that release.
+ */
+final class BusyWriter implements AutoCloseable {
+
+    static final Units UNITS = new Units(10_000, 1);
+
+    private static final long WARMUP_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long MEASURED_SECONDS = 8;
+
+    private final ConfigRoot root;
+    private final int number;
+    private final int writers;
+    private final int threads;
+
+    /** Results of the measured time. A commit counts if it ends in that time; its wait also counts if it ends later. */
+    record Tally(long commits, long refused, long longestNanos) {
+
+        static Tally sum(List<Tally> all) {
+            return new Tally(
+                    all.stream().mapToLong(Tally::commits).sum(),
+                    all.stream().mapToLong(Tally::refused).sum(),
+                    all.stream().mapToLong(Tally::longestNanos).max().orElse(0));
+        }
+
+        static Tally parse(String line) {
+            String[] words = line.split(" ", -1);
+            return new Tally(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
+        }
+
+        String line() {
+            return commits + " " + refused + " " + longestNanos;
+        }
+
+        double perSecond() {
+            return commits / (double) MEASURED_SECONDS;
+        }
+    }
+
+    /** @param number which of the writers this is, from 0 */
+    BusyWriter(KvStore store, int number, int writers, int threads) {
+        this.root =
+                ConfigRoot.builder(store, Schema.of(Fleet.getDefaultInstance())).open(Fleet.getDefaultInstance());
+        this.number = number;
+        this.writers = writers;
+        this.threads = threads;
+        for (int i = 0; i < UNITS.count(); i++) {
+            var unused = root.get(UNITS.path(i)); // a process that has run for a while has the tree in its cache
+        }
+    }
+
+    /** Runs a writer as a process: URL, number, writers, threads. It prints a line, begins after a line of input, and prints its tally. */
+    public static void main(String[] args) throws IOException {
+        Committers.warmUp(UNITS, 2);
+        try (KvStore store = KvStores.open(args[0]);
+                BusyWriter writer = new BusyWriter(
+                        store, Integer.parseInt(args[1]), Integer.parseInt(args[2]), Integer.parseInt(args[3]))) {
+            System.out.println("ready");
+            var unused = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+            System.out.println(writer.run().line());
+        }
+    }
+
+    /** Commits for the time of the warm-up and the measured time. */
+    Tally run() {
+        long from = System.nanoTime() + WARMUP_NANOS;
+        long until = from + TimeUnit.SECONDS.toNanos(MEASURED_SECONDS);
+        try (Committers pool = new Committers(root, UNITS, threads)) {
+            return Tally.sum(pool.inAllThreads(thread -> () -> commit(number * threads + thread, from, until)));
+        }
+    }
+
+    private Tally commit(int thread, long from, long until) {
+        int all = writers * threads;
+        SplittableRandom random = new SplittableRandom(from + thread);
+        long commits = 0;
+        long refused = 0;
+        long longest = 0;
+        for (long begin = System.nanoTime(); begin - until < 0; begin = System.nanoTime()) {
+            int chosen = random.nextInt(UNITS.count() / all) * all + thread;
+            boolean landed = true;
+            try {
+                root.update(UNITS.path(chosen), UNITS.unit(chosen, random.nextInt(Integer.MAX_VALUE)));
+            } catch (ContentionException e) {
+                landed = false;
+            }
+            long end = System.nanoTime();
+            if (end - from >= 0) {
+                commits += landed && end - until < 0 ? 1 : 0;
+                refused += landed ? 0 : 1;
+                longest = Math.max(longest, end - begin);
+            }
+        }
+        return new Tally(commits, refused, longest);
+    }
+
+    @Override
+    public void close() {
+        root.close();
+    }
+}
