@@ -436,7 +436,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }
         };
         Draft landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.seal()));
-        outcome = landed.outcome().withReceipt(new ConfigDiff.Sides(landed.base().tree(), landed.next().tree()));
+        outcome = landed.outcome()
+                .withReceipt(
+                        new ConfigDiff.Sides(landed.base().tree(), landed.next().tree()));
         return outcome;
     }
 

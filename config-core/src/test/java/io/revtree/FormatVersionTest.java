@@ -100,7 +100,8 @@ class FormatVersionTest {
 
     @Test
     void anUpgradeBuildsTheIndexOfHistoryAlsoIfItIsRepeated() {
-        try (ConfigRoot root = ConfigRoot.builder(store).formatVersion(1).branch("trunk").create(Sample.base())) {
+        try (ConfigRoot root =
+                ConfigRoot.builder(store).formatVersion(1).branch("trunk").create(Sample.base())) {
             for (int i = 0; i < 300; i++) {
                 Sample.set(root, "1", "v" + i);
             }

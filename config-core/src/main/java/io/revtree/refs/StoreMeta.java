@@ -1,6 +1,5 @@
 package io.revtree.refs;
 
-import io.revtree.store.LayoutMark;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -8,6 +7,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.store.BlobId;
+import io.revtree.store.LayoutMark;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
