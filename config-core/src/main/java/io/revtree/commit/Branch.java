@@ -206,7 +206,7 @@ public final class Branch {
                     case RETURN -> {
                         reports.ended(pending);
                         Draft landed = pending.outcome();
-                        follower.returning(landed);
+                        follower.returning(landed, scheduler.isQueued());
                         return landed;
                     }
                 }

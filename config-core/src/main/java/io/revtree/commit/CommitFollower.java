@@ -9,6 +9,10 @@ public interface CommitFollower {
     /** Called when a draft has moved its branch, in the order of commits. Other commits wait, so it must not call the store. */
     default void landed(Draft draft) {}
 
-    /** Called afterwards in the thread of that commit, before it returns. Other commits go on meanwhile. */
-    default void returning(Draft draft) {}
+    /**
+     * Called afterwards in the thread of that commit, before it returns. Other commits go on meanwhile.
+     *
+     * @param takesTurns whether this process takes turns with others, so that the thread has waited and has little time
+     */
+    default void returning(Draft draft, boolean takesTurns) {}
 }

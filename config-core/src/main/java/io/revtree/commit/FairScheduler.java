@@ -62,7 +62,7 @@ final class FairScheduler {
     // All guarded by this, which is taken before the lock of the GroupCommit.
 
     /** The stay of this process in the queue; null while it races. */
-    private @Nullable Membership membership;
+    private volatile @Nullable Membership membership;
 
     /** The claimed head that this process has joined the queue for, or has claimed itself. */
     private byte @Nullable [] knownClaim;
@@ -85,6 +85,11 @@ final class FairScheduler {
         this.groupCommit = groupCommit;
         this.headReader = headReader;
         this.refresh = refresh;
+    }
+
+    /** Returns whether this process is in the queue. */
+    boolean isQueued() {
+        return membership != null;
     }
 
     /** Notes how long a draft took. */

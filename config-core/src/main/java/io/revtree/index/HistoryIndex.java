@@ -9,10 +9,12 @@ import io.revtree.history.CommitObject;
 import io.revtree.refs.StoreMeta;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
+import io.revtree.thread.SystemCalls;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The index of history of an open tree: which commits changed which places; see docs/format.md, chapter 5. Thread-safe.
  *
- * <p>The thread whose commit completes a smallest span adds that span before it returns. So the index needs no thread of its own, and
- * commands that make one commit keep it up as well as a server. A failure is logged and fails no commit: the next span makes up for it.
+ * <p>The thread whose commit completes a smallest span adds that span before it returns, so commands that make one commit keep the index
+ * up as well as a server. A process that takes turns with others does it in the background: it has to read their commits, and would
+ * lose its turn meanwhile. A failure is logged and fails no commit; the next span makes up for it.
  */
 public final class HistoryIndex implements CommitFollower {
 
@@ -37,10 +40,14 @@ public final class HistoryIndex implements CommitFollower {
     /** Number of spans whose commits one call to the store looks for. */
     private static final int SPANS_PER_CALL = 256;
 
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final Repository repository;
     private final SpanSizes sizes;
     private final RecentChanges recent;
     private final AtomicBoolean updating = new AtomicBoolean();
+
+    private volatile @Nullable Thread background;
 
     /** Made on first use, because loading its schema would slow down every command. */
     private @Nullable SideBranch branch;
@@ -49,6 +56,7 @@ public final class HistoryIndex implements CommitFollower {
         this.repository = repository;
         this.sizes = sizes;
         this.recent = new RecentChanges(repository.context().reader());
+        var unused = repository.onClose(this::awaitBackground);
     }
 
     /** Returns a reader for one question, which asks the store for the index when it first needs it. */
@@ -111,16 +119,40 @@ public final class HistoryIndex implements CommitFollower {
     }
 
     @Override
-    public void returning(Draft draft) {
+    public void returning(Draft draft, boolean takesTurns) {
         CommitObject commit = draft.next().commit();
         boolean endsSpan = sizes.floor(commit.sequence())
                 != sizes.floor(draft.base().commit().sequence());
         if (endsSpan && updating.compareAndSet(false, true)) {
-            try {
-                tryTo(index -> update(index, SPANS_PER_COMMIT_MAX).run(commit));
-            } finally {
-                updating.set(false);
+            Runnable work = () -> {
+                try {
+                    tryTo(index -> update(index, SPANS_PER_COMMIT_MAX).run(commit));
+                } finally {
+                    updating.set(false);
+                }
+            };
+            if (!takesTurns || !startInBackground(work)) {
+                work.run();
             }
+        }
+    }
+
+    /** Runs work in a thread for which closing the tree waits; returns false if the system has no thread left. */
+    private boolean startInBackground(Runnable work) {
+        Thread thread = SystemCalls.daemon(work, "revtree-index");
+        try {
+            thread.start();
+        } catch (OutOfMemoryError e) {
+            return false;
+        }
+        background = thread;
+        return true;
+    }
+
+    private void awaitBackground() {
+        Thread thread = background;
+        if (thread != null) {
+            SystemCalls.await(thread, CLOSE_NANOS);
         }
     }
 
