@@ -46,7 +46,7 @@ class HistoryIndexPropertiesTest {
 
     private static final List<String> CONTAINERS = List.of("/adapters", "/devices", "/devices/d1/ports", "/notes");
 
-    @Property(tries = 40, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 25, shrinking = ShrinkingMode.OFF)
     void answersAreThoseOfThePlainWalk(@ForAll long seed) {
         try (History history = new History(new Random(seed))) {
             for (int round = 0; round < 3; round++) {

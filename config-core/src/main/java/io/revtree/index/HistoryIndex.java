@@ -6,6 +6,7 @@ import io.revtree.commit.CommitFollower;
 import io.revtree.commit.Draft;
 import io.revtree.commit.SideBranch;
 import io.revtree.history.CommitObject;
+import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
@@ -31,8 +32,6 @@ import org.slf4j.LoggerFactory;
 public final class HistoryIndex implements CommitFollower {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryIndex.class);
-
-    private static final String BRANCH = "~history";
 
     /** Number of smallest spans that one commit makes at most: its own, and some that others have left out. */
     private static final int SPANS_PER_COMMIT_MAX = 4;
@@ -199,7 +198,7 @@ public final class HistoryIndex implements CommitFollower {
             if (isPossible()) {
                 workOrDelete(work);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // the caller's commit has landed, and must not seem to fail
             LOG.warn("The index of history stays behind, which only slows down log and blame: {}", e.toString());
         }
     }
@@ -224,7 +223,7 @@ public final class HistoryIndex implements CommitFollower {
 
     private synchronized SideBranch branch() {
         if (branch == null) {
-            branch = new SideBranch(repository, BRANCH, IndexProtos.Index.getDefaultInstance());
+            branch = new SideBranch(repository, SideRefs.HISTORY, IndexProtos.Index.getDefaultInstance());
         }
         return branch;
     }

@@ -25,10 +25,13 @@ final class JointReads {
 
     private static final ThreadLocal<@Nullable JointReads> RUNNING = new ThreadLocal<>();
 
-    private static final int BLOBS_PER_CALL_MAX = 256;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /** Sizes are not known before a call. Blobs of the greatest size must not take more than a quarter of the heap. */
+    private static final long BLOBS_PER_CALL_MAX = Math.max(1, Math.min(256, HEAP_BYTES / 4 / Envelope.PART_BYTES));
 
     /** No further round begins once the fetched objects take this much memory. */
-    private static final long BYTES_MAX = 32 << 20;
+    private static final long BYTES_MAX = Math.min(32 << 20, HEAP_BYTES / 16);
 
     /** Abandons a read. One instance without a stack trace serves all. */
     @SuppressWarnings("StaticAssignmentOfThrowable")

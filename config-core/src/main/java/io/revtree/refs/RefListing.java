@@ -69,8 +69,10 @@ public final class RefListing {
         return identities;
     }
 
-    /** Returns what identifies each ref, whatever commit a branch is at. Derived side branches are left out, since no
-     * other ref depends on them, and their readers cope with changes themselves. */
+    /**
+     * Returns the identity of each ref, whatever commit a branch is at. Derived side branches and queues of writers are left
+     * out, since no other ref depends on them, and their readers cope with changes themselves.
+     */
     Map<String, Object> identities() {
         Map<String, Object> identities = new HashMap<>();
         refs.forEach((ref, value) -> identities.put(ref, identity(ref, value)));

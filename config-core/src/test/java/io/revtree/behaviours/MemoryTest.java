@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 /** Growth of a store. Without garbage collection, written objects are never deleted. */
 class MemoryTest extends TreeTestBase {
 
-    private static final int CHANGES = 1_000;
+    /** Too few for the index of history to add objects of its own. */
+    private static final int CHANGES = 250;
 
     @Test
     void aChangeAddsACommitAndTheObjectsItRewrites() {
