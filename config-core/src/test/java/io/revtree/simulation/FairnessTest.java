@@ -295,6 +295,24 @@ class FairnessTest {
     }
 
     @Test
+    void commitsThatWaitedTogetherLandInOneTurnThatIsLongerThanItsSlice() throws Exception {
+        simulate(() -> {
+            contend(6, 1);
+            Program slow = withSlowDrafts(ofMillis(60));
+            pass(ofMillis(500));
+            List<Long> landed = new ArrayList<>();
+            IntStream.range(0, 4)
+                    .mapToObj(thread -> start(() -> {
+                        slow.commit(thread);
+                        landed.add(scheduler.now());
+                    }))
+                    .toList()
+                    .forEach(FairnessTest::await);
+            assertThat(Duration.ofNanos(landed.get(3) - landed.get(0))).isLessThan(ofMillis(300));
+        });
+    }
+
+    @Test
     void transactionsOnOneNodeAllLand() throws Exception {
         simulate(() -> {
             IntStream.range(0, 3).forEach(i -> new Program());
