@@ -27,8 +27,10 @@ public class LongHistory extends SideBySide {
     private static final int UNCHANGED = 0;
     private static final int CHANGED = 4711;
 
-    /** The commits behind the newest span are walked, so calls are counted for each number of them. */
+    /** The commits behind the newest span are walked, so calls are counted for 0, 15, … 255 of them. */
     private static final int SPAN = 256;
+
+    private static final int COUNTED_EVERY = 15;
 
     private static final int TIMED_ROUNDS = 5;
 
@@ -38,6 +40,10 @@ public class LongHistory extends SideBySide {
     /** Whether Git is timed with the same history. It must be installed. */
     @Param("true")
     public boolean git;
+
+    /** Whether history is also walked without the index, which takes long. */
+    @Param("true")
+    public boolean walk;
 
     private final Units units = new Units(NODES, 1);
     private final SplittableRandom random = new SplittableRandom(1);
@@ -87,7 +93,14 @@ public class LongHistory extends SideBySide {
                 commit(writer, commits);
             }
             time(fresh, peer, answers);
-            countWithoutIndex(fresh.store(), answers);
+            if (walk) {
+                countWithoutIndex(fresh.store(), answers);
+            } else {
+                answers.pathLogCallsWithoutIndex = Double.NaN;
+                answers.blameCallsWithoutIndex = Double.NaN;
+                answers.millisWithoutIndex = Double.NaN;
+                answers.logCalls = Double.NaN;
+            }
             count(fresh.store(), answers);
         }
     }
@@ -132,9 +145,9 @@ public class LongHistory extends SideBySide {
                 return name.equals("heads/~history") ? null : super.readRef(name);
             }
         };
-        Side walk = new Side();
-        walk.time(1, () -> answers.pathLogCallsWithoutIndex = calls(withoutIndex, pathLog(UNCHANGED)));
-        answers.millisWithoutIndex = walk.millis();
+        Side walked = new Side();
+        walked.time(1, () -> answers.pathLogCallsWithoutIndex = calls(withoutIndex, pathLog(UNCHANGED)));
+        answers.millisWithoutIndex = walked.millis();
         answers.blameCallsWithoutIndex = calls(withoutIndex, blame(UNCHANGED));
         answers.logCalls = calls(store, root -> root.log().forEach(commit -> {}));
     }
@@ -142,7 +155,8 @@ public class LongHistory extends SideBySide {
     private void count(KvStore store, Answers answers) {
         try (ConfigRoot writer = ConfigRoot.load(store, Fleet.getDefaultInstance())) {
             for (int more = 0; more < SPAN; more++) {
-                for (int node : new int[] {UNCHANGED, CHANGED}) {
+                boolean isCounted = writer.head().commit().sequence() % SPAN % COUNTED_EVERY == 0;
+                for (int node : isCounted ? new int[] {UNCHANGED, CHANGED} : new int[0]) {
                     answers.pathLogCalls = Math.max(answers.pathLogCalls, calls(store, pathLog(node)));
                     answers.blameCalls = Math.max(answers.blameCalls, calls(store, blame(node)));
                 }
