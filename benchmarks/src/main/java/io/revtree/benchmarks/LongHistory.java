@@ -37,11 +37,11 @@ public class LongHistory extends SideBySide {
     @Param("100000")
     public int commits;
 
-    /** Whether Git is timed with the same history. It must be installed. */
+    /** True if Git is timed with the same history. It must be installed. */
     @Param("true")
     public boolean git;
 
-    /** Whether history is also walked without the index, which takes long. */
+    /** True if history is also walked without the index, which takes long. */
     @Param("true")
     public boolean walk;
 

@@ -46,7 +46,7 @@ final class FairScheduler {
     /** A process is idle after this time and two calls of the store without a commit: enough to retry a transaction. */
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** How much longer than its slice a turn lasts for commits that would otherwise wait for a second round. */
+    /** The time that a turn may last beyond its slice for commits that would otherwise wait for a second round. */
     private static final long OVERTIME_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -217,7 +217,7 @@ final class FairScheduler {
         private Phase phase = Phase.WAITING;
         private long sliceEndNanos;
 
-        /** How many of the commits that waited for this turn have not landed yet. */
+        /** The number of commits that waited for this turn and have not landed yet. */
         private int owed;
 
         private long landedNanos = SystemCalls.nanoTime();

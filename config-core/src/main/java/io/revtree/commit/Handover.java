@@ -43,7 +43,7 @@ final class Handover {
 
     private final Set<BlobId> announced = new HashSet<>();
 
-    /** What was read ahead, oldest first. It outlasts a turn, because a later turn may be the first to need an object. */
+    /** The reads ahead, oldest first. They outlast a turn, because a later turn may be the first to need an object. */
     private final Deque<Read> ahead = new ArrayDeque<>();
 
     private long aheadBytes;

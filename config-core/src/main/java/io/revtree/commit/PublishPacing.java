@@ -28,7 +28,7 @@ final class PublishPacing {
     /** The number of drafts at which a leader stops lingering. */
     private int lingerFor;
 
-    /** How long a leader may linger, by the last publish. */
+    /** The longest time that a leader may linger, by the last publish. */
     private long lingerNanosMax;
 
     /** Notes that a publish starts. */
