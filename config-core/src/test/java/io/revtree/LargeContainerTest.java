@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a new process reads of a large container, and of the import that filled it. */
+/** The reads of a new process in a large container, and in the import that filled it. */
 class LargeContainerTest {
 
     private static final int ADDED = 5_000;
