@@ -6,6 +6,8 @@ type Query = Record<string, string | number | string[] | null | undefined>;
 /** Shared context of the views: the user, and functions for navigation. */
 interface Page {
   readonly caller: Caller;
+  /** The name of the branch that is shown and changed. `caller.branch` is the server's own. */
+  readonly branch: string;
   canWrite(): boolean;
   /** Shows another place. Asks first if a form has input, unless that is to be discarded. */
   go(url: string, options?: {discards?: boolean}): Promise<void>;
@@ -69,6 +71,8 @@ interface PendingChange {
   title: string;
   /** The text of the button. */
   action: string;
+  /** Whether the change removes a node, so that the dialog warns and counts what goes with it. */
+  isRemoval?: boolean;
   /** The suggested message of the commit. */
   message: string;
   /** The place that is changed, if the change is made from a state that the user has seen. */

@@ -4,6 +4,15 @@ import {toJson} from './json.js';
 /** The path of the server in the browser: empty, or the prefix of a proxy. The scripts are one level below. */
 export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 
+/**
+ * The branch that the URL names; empty for the server's own. Another branch is another document, so no request that is
+ * under way, and no button that is still drawn, can reach a branch other than the one that the user saw.
+ */
+export const BRANCH = new URLSearchParams(location.search).get('branch') ?? '';
+
+/** The routes that do not depend on a branch. */
+const OF_ALL_BRANCHES = /^\/v1\/(caller|login|branches|tags|divergence|commits\/)/;
+
 /** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
 const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;
 
@@ -45,13 +54,24 @@ function refusal(status, detail = `the server answered ${status}`) {
 }
 
 /**
+ * Returns the URL of a request with the page's branch, unless it names a state itself.
+ * @param {string} url
+ */
+function onBranch(url, method = 'GET') {
+  if (OF_ALL_BRANCHES.test(url)) return url;
+  const isRead = method === 'GET' || method === 'HEAD';
+  const name = !isRead ? 'branch' : url.startsWith('/v1/diff') ? 'to' : 'at';
+  return new URL(url, location.href).searchParams.has(name) ? url : withQuery(url, {[name]: BRANCH});
+}
+
+/**
  * Returns the response to a request with its whole text. The connection can fail until the last byte has come.
  * @param {string} url
  * @param {RequestInit} request
  */
 async function exchange(url, request) {
   try {
-    const response = await fetch(ROOT + url, request);
+    const response = await fetch(ROOT + onBranch(url, request.method), request);
     return {response, text: await response.text()};
   } catch {
     throw new Problem(0, 'The server does not answer.');
@@ -93,7 +113,7 @@ export async function tagOf(url, parameters) {
 }
 
 /**
- * Returns the id of the newest commit.
+ * Returns the id of the newest commit of the page's branch.
  * @returns {Promise<string>}
  */
 export const newest = async () => (await get('/v1/log', {limit: 1})).commits[0].id;

@@ -24,11 +24,11 @@ export async function compareView(page, url) {
   /** @type {(name: string, otherwise: string) => string} */
   const value = (name, otherwise) => url.searchParams.get(name) || otherwise;
   /** @type {[Commit, string[]]} */
-  const [head, names] = await Promise.all([get('/v1/branches', {name: page.caller.branch}), refNames('')]);
+  const [head, names] = await Promise.all([get('/v1/branches', {name: page.branch}), refNames('')]);
   const a = value('a', '/');
   const b = value('b', a);
-  const to = value('to', page.caller.branch);
-  const from = value('from', head.parents[0] ?? page.caller.branch);
+  const to = value('to', page.branch);
+  const from = value('from', head.parents[0] ?? page.branch);
   const [left, right] = await Promise.all([commitAt(from), commitAt(to)]);
   const isFromMergeBase = url.searchParams.has('merge_base');
   /** @param {Event} event */

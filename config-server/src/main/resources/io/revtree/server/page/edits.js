@@ -22,7 +22,7 @@ const SIDES = ['the other change', 'your change'];
  * @param {Page} page
  * @param {Seen} seen
  * @param {Edit} edit
- * @param {Pick<PendingChange, 'title' | 'action' | 'message'>} texts
+ * @param {Pick<PendingChange, 'title' | 'action' | 'message' | 'isRemoval'>} texts
  */
 async function preview(page, seen, edit, texts) {
   let path = seen.place.path;
@@ -159,6 +159,7 @@ export const remove = (page, seen) =>
     {
       title: `Remove ${places.title(seen.place.path)}`,
       action: 'Remove',
+      isRemoval: true,
       message: `Remove ${seen.place.path}`,
     },
   );

@@ -1,5 +1,5 @@
 // Live changes: one stream of events for the places that the page shows.
-import {ROOT, withQuery} from './api.js';
+import {BRANCH, ROOT, withQuery} from './api.js';
 
 const QUIET_MILLIS = 150;
 const PATIENCE_MILLIS = 3000;
@@ -50,8 +50,8 @@ export function live(changed, stateChanged) {
 
   /** @param {string} [from] */
   function open(from) {
-    stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from}));
-    for (const kind of ['commit', 'skipped', 'state']) stream.addEventListener(kind, update);
+    stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from, branch: BRANCH}));
+    for (const kind of ['commit', 'skipped', 'state', 'deleted']) stream.addEventListener(kind, update);
     stream.onopen = () => set('on');
     stream.onerror = () => {
       if (watch.state === 'on') connecting();

@@ -18,7 +18,7 @@ export function loginForm(loggedIn) {
   };
   return html`<main>
     <form class="login" @submit=${submit}>
-      <img src=${places.link('/page/icon.svg')} alt="" />
+      <img src=${places.ICON} alt="" />
       <h1>Log in to Revtree</h1>
       ${
         new URL(location.href).searchParams.has('used')

@@ -1,6 +1,6 @@
 // The page: shows the place that the URL names, and keeps it up to date.
 import {html, nothing, render} from './lit/lit-html.js';
-import {asProblem, get, send} from './api.js';
+import {asProblem, BRANCH, get, send} from './api.js';
 import * as drafts from './drafts.js';
 import * as places from './places.js';
 import {compareView} from './compare.js';
@@ -50,8 +50,12 @@ const page = {
   get caller() {
     return /** @type {Caller} */ (caller); // views are loaded after it
   },
+  get branch() {
+    return BRANCH || page.caller.branch;
+  },
   canWrite: () => page.caller.role !== 'read',
   async go(url, {discards = false} = {}) {
+    if ((new URL(url, location.href).searchParams.get('branch') ?? '') !== BRANCH) return location.assign(url);
     if (!discards && !shown?.isLeft && !drafts.mayLeave()) return;
     leave(discards);
     entry = Math.max(entry + 1, Date.now());
@@ -180,7 +184,7 @@ function frame(url, content) {
     html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
   return html`<header class="top">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
-      <a class="brand" href=${places.href('/')}><img src=${places.link('/page/icon.svg')} alt="" />Revtree</a>
+      <a class="brand" href=${places.href('/')}><img src=${places.ICON} alt="" />Revtree</a>
       <nav aria-label="Main">
         ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
       </nav>
@@ -307,6 +311,6 @@ document.addEventListener('click', (event) => {
 });
 
 // The icon's URL is relative, and a browser resolves it again for each address.
-element('link[rel=icon]')?.setAttribute('href', places.link('/page/icon.svg'));
+element('link[rel=icon]')?.setAttribute('href', places.ICON);
 listenToKeys(page);
 show();

@@ -1,5 +1,7 @@
 // Paths in the tree, and the URLs of the page. Paths are written as Revtree writes them: /devices/olt-01.
-import {ROOT, withQuery} from './api.js';
+import {BRANCH, ROOT, withQuery} from './api.js';
+
+export const ICON = `${ROOT}/page/icon.svg`;
 
 const FRAGILE = new Set(['', '.', '..']);
 
@@ -45,11 +47,11 @@ export const revision = (at) => (at.length === 64 ? at.slice(0, 12) : at);
 export const segment = (text) => text.replace(/[%/*\p{Cc}]/gu, (one) => encodeURIComponent(one).replace('*', '%2A'));
 
 /**
- * Returns a URL of the page, with the prefix of a proxy.
+ * Returns a URL of the page, with the prefix of a proxy. It keeps the branch, unless the parameters name another.
  * @param {string} route the path without the prefix, such as /log
  * @param {Query} parameters
  */
-export const link = (route, parameters = {}) => withQuery(ROOT + route, parameters);
+export const link = (route, parameters = {}) => withQuery(ROOT + route, {branch: BRANCH, ...parameters});
 
 /**
  * Returns the path of a URL of the page without the prefix of a proxy.

@@ -4,6 +4,7 @@ import {asProblem} from './api.js';
 import {choices} from './conflicts.js';
 import {element, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
+import {removalExtent} from './removal.js';
 import {firstLine, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
@@ -92,6 +93,7 @@ export async function preview(page, change) {
     return html`<form @submit=${submit}>
       <h1 id="preview-title">${change.title}</h1>
       <div class="plan">
+        ${result && change.isRemoval ? removalExtent(result) : nothing}
         ${result?.undone ? takenBack(result.undone) : nothing}
         ${
           change.sides && conflicts.length
@@ -106,10 +108,12 @@ export async function preview(page, change) {
         ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
         <footer>
-          <span>The commit will be by <b>${page.caller.name}</b>.</span>
+          <span
+            >Commits to <b><bdi>${page.branch}</bdi></b> as <b>${page.caller.name}</b>.</span
+          >
           <button type="button" @click=${() => dialog.close()}>Cancel</button>
           ${isRefused() ? html`<button>Check again</button>` : nothing}
-          <button class="main" ?disabled=${!canCommit}>${change.action}</button>
+          <button class="main ${change.isRemoval ? 'danger' : ''}" ?disabled=${!canCommit}>${change.action}</button>
         </footer>
       </div>
     </form>`;

@@ -17,7 +17,7 @@ const ROWS = 100;
  */
 async function write(page, {method, kind, name, conditions}, otherwise) {
   try {
-    await send(method, withQuery(`/v1/${kind}`, {name}), {conditions});
+    await send(method, withQuery(`/v1/${kind}`, {name, at: method === 'PUT' ? page.branch : ''}), {conditions});
   } catch (problem) {
     throw asProblem(problem).status === 412 ? new Problem(412, otherwise) : problem;
   } finally {
@@ -27,7 +27,7 @@ async function write(page, {method, kind, name, conditions}, otherwise) {
 
 /** @type {ViewLoader} */
 export async function refsView(page, url) {
-  const {branch} = page.caller;
+  const {branch} = page;
   const begins = url.searchParams.get('begins') ?? '';
   // One name more than is shown tells whether there are others.
   /** @type {[Record<string, Commit>, Record<string, Commit>, Commit]} */

@@ -85,13 +85,13 @@ async function node(page, url, seen, isUpdate) {
             : html` ${
                 editable.length ? html`<a class="button" href=${places.href(path, '', {edit: '1'})}>Edit</a>` : nothing
               }
-              ${place.in_container ? html`<button @click=${page.action(remove)}>Remove</button>` : nothing}`
+              ${place.in_container ? html`<button class="danger" @click=${page.action(remove)}>Remove</button>` : nothing}`
         }
         ${
           earlier && !isEdited
             ? html`<a
                 class="button"
-                href=${places.link('/compare', {a: path, b: path, from: earlier, to: at || page.caller.branch})}
+                href=${places.link('/compare', {a: path, b: path, from: earlier, to: at || page.branch})}
                 >Compare</a
               >`
             : nothing
