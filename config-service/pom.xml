@@ -33,6 +33,10 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -48,6 +52,12 @@
     <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Reads YAML 1.1, to compare what other programs make of an export. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -20,7 +20,6 @@ class PackageOrderTest {
     /** Packages from the bottom up. */
     private static final List<String> ORDER = List.of(
             CLI + ".terminal",
-            CLI + ".yaml",
             CLI + ".format",
             CLI + ".proto",
             CLI + ".client",

@@ -1,7 +1,7 @@
 package io.revtree.cli.format;
 
-import io.revtree.cli.yaml.YamlText;
 import io.revtree.json.JsonSource;
+import io.revtree.service.yaml.YamlText;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

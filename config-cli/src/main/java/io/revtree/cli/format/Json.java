@@ -5,12 +5,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.yaml.YamlWriter;
 import io.revtree.json.ChangeLines;
 import io.revtree.json.FieldValues;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
+import io.revtree.service.yaml.YamlWriter;
 import org.jspecify.annotations.Nullable;
 
 /** Converts messages and single fields between protobuf and the JSON that commands read and print. Immutable. */

@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;

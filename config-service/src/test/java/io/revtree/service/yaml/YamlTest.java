@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,14 +12,13 @@ import com.google.protobuf.NullValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.examples.access.XgsSettings;
+import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -33,10 +32,16 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** Tests for reading and printing YAML with dynamic messages. */
 class YamlTest {
 
-    private final Json json = new Json(new JsonCodec(Network.getDescriptor()));
+    private final JsonCodec codec = new JsonCodec(Network.getDescriptor());
 
     private Message read(String yaml, Descriptor type) {
-        return json.parse(Format.YAML.source(yaml), type, "net.yaml");
+        return codec.read(new YamlText(yaml), type);
+    }
+
+    private String printed(Message message) {
+        YamlWriter yaml = new YamlWriter();
+        codec.write(message, false, yaml);
+        return yaml.toString();
     }
 
     private void assertReads(String yaml, Message expected) {
@@ -48,25 +53,25 @@ class YamlTest {
     private void assertRefused(String yaml, Descriptor type, String... parts) {
         assertThatThrownBy(() -> read(yaml, type))
                 .as(yaml.substring(0, Math.min(yaml.length(), 200)))
-                .isInstanceOf(CommandFault.class)
-                .hasMessageStartingWith("net.yaml, line ")
+                .isInstanceOf(InvalidJsonException.class)
+                .hasMessageStartingWith("line ")
                 .hasMessageContainingAll(parts);
     }
 
     @Test
     void theInventoryIsPrintedAndReadWithoutLoss() {
         Message inventory = Inventory.network();
-        assertReads(json.pretty(inventory, Format.YAML), inventory);
+        assertReads(printed(inventory), inventory);
     }
 
     @Test
     void aNodeIsPrintedInTheUsualLayout() {
-        Message device = json.parse(Format.JSON.source("""
+        Message device = codec.read(JsonSource.ofJson("""
                 {"id": "olt-01", "kind": "OLT", "vlan": 7, "labels": {"site": "Faro", "on": "1.10"},
                  "installed": "2026-01-31T12:00:00Z", "vendor": "first line\\nsecond: line",
                  "ports": [{"port_no": 1, "label": "a b"}, {"port_no": 2}, {}]}
-                """), Device.getDescriptor(), "x");
-        assertThat(json.pretty(device, Format.YAML)).isEqualTo("""
+                """), Device.getDescriptor());
+        assertThat(printed(device)).isEqualTo("""
                 id: olt-01
                 kind: OLT
                 vendor: |-
@@ -149,7 +154,7 @@ class YamlTest {
                 .putLabels(text, text)
                 .putLabels("x", text)
                 .build();
-        String yaml = json.pretty(device, Format.YAML);
+        String yaml = printed(device);
         assertReads(yaml, device);
         assertThat(readByAnother(yaml))
                 .as(yaml)
@@ -212,7 +217,7 @@ class YamlTest {
 
     @Test
     void freeJsonHasTheTypesOfYaml() {
-        assertThat(json.line(read(
+        assertThat(codec.line(read(
                         "{a: 1.10, b: true, c: text, d: ~, e: 2026-01-02, f: \"5\", g: .5, h: 0x10, i: False, j: 12e3}",
                         Struct.getDescriptor())))
                 .isEqualTo(
@@ -301,7 +306,7 @@ class YamlTest {
         assertRefused(
                 "name: n\ndevices:\n- id: a\n- id: b\n  ports:\n  - {port_no: 1, colour: red}\n",
                 Network.getDescriptor(),
-                "net.yaml, line 6, column 26, $.devices[1].ports[0].colour of access.Network: ",
+                "line 6, column 26, $.devices[1].ports[0].colour of access.Network: ",
                 "no field colour");
         assertRefused("name: a\nname: b", Network.getDescriptor(), "line 2, column 1: \"name\" stands twice");
         assertRefused(
@@ -350,8 +355,8 @@ class YamlTest {
             }
             try {
                 assertThat(read(damaged.toString(), Network.getDescriptor())).isNotNull();
-            } catch (CommandFault e) {
-                assertThat(e).as("seed %d", seed).hasMessageMatching("(?s)net.yaml, line \\d+, column \\d+[:,] .+");
+            } catch (InvalidJsonException e) {
+                assertThat(e).as("seed %d", seed).hasMessageMatching("(?s)line \\d+, column \\d+[:,] .+");
             } catch (RuntimeException | Error e) {
                 throw new AssertionError("seed " + seed + ": " + damaged, e);
             }
@@ -362,13 +367,13 @@ class YamlTest {
     void everyTreeOfTextsReadsBackAlikeWithAnyReader() {
         for (long seed = 0; seed < 3_000; seed++) {
             Struct given = object(new Random(seed), 0);
-            String yaml = json.pretty(given, Format.YAML);
+            String yaml = printed(given);
             assertThat(read(yaml, Struct.getDescriptor()).toByteString())
                     .as("seed %d:%n%s", seed, yaml)
                     .isEqualTo(given.toByteString());
             assertThat(new GsonBuilder().serializeNulls().create().toJsonTree(readByAnother(yaml)))
                     .as("seed %d:%n%s", seed, yaml)
-                    .isEqualTo(JsonParser.parseString(json.line(given)));
+                    .isEqualTo(JsonParser.parseString(codec.line(given)));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Struct;
-import io.revtree.cli.format.Format;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
@@ -113,7 +112,7 @@ class YamlFuzzTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             String yaml = damaged(new Random(seed));
             try {
-                JsonSource source = Format.YAML.source(yaml);
+                JsonSource source = new YamlText(yaml);
                 Object read = texts(source.parse());
                 Node other = readByAnother(yaml);
                 // The other parser merges even a << that an exclamation mark makes a text.

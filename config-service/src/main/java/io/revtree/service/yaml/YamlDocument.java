@@ -1,10 +1,10 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.revtree.cli.yaml.YamlAnchors.Node;
+import io.revtree.service.yaml.YamlAnchors.Node;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

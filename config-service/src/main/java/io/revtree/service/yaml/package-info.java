@@ -1,5 +1,5 @@
 /** The reading and writing of YAML as another syntax for the values of JSON. */
 @NullMarked
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,6 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import com.google.gson.JsonElement;
-import io.revtree.cli.terminal.TextInput;
 import java.util.HashMap;
 import java.util.Map;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -15,6 +14,8 @@ final class YamlAnchors {
     private static final long VALUES_MIN = 1_000_000;
 
     private static final long VALUES_PER_CHARACTER = 10;
+
+    private static final long CHARACTERS_MAX = 64 << 20;
 
     /**
      * A value with its extent, as if all aliases were written out.
@@ -59,7 +60,7 @@ final class YamlAnchors {
         YamlEvents.checkDepth(depth + node.depth, alias);
         values += node.values;
         characters += node.characters;
-        if (characters > TextInput.BYTES_MAX) {
+        if (characters > CHARACTERS_MAX) {
             throw YamlEvents.refused(alias, "with all aliases written out, the text is over 64 MiB");
         }
         if (values > valuesMax) {

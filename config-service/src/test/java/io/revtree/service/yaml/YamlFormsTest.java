@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,18 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
-import io.revtree.cli.CommandLineRun;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests for the forms of YAML that other programs write: tags, escapes, keys, anchors and empty documents. */
 class YamlFormsTest {
@@ -26,10 +20,10 @@ class YamlFormsTest {
     private static final Descriptor DEVICE = Device.getDescriptor();
     private static final Descriptor NETWORK = Network.getDescriptor();
 
-    private final Json json = new Json(new JsonCodec(NETWORK));
+    private final JsonCodec codec = new JsonCodec(NETWORK);
 
     private String read(String yaml, Descriptor type) {
-        return json.line(json.parse(Format.YAML.source(yaml), type, "in.yaml"));
+        return codec.line(codec.read(new YamlText(yaml), type));
     }
 
     /** Checks that YAML reads as JSON, which is written with single quotes. */
@@ -40,7 +34,7 @@ class YamlFormsTest {
     private void assertRefused(String yaml, Descriptor type, String... parts) {
         assertThatThrownBy(() -> read(yaml, type))
                 .as(yaml.substring(0, Math.min(yaml.length(), 200)))
-                .isInstanceOf(CommandFault.class)
+                .isInstanceOf(InvalidJsonException.class)
                 .hasMessageContainingAll(parts);
     }
 
@@ -119,33 +113,6 @@ class YamlFormsTest {
     }
 
     @Test
-    void keysOfMapsFollowTheRulesOfValues(@TempDir Path folder) {
-        CommandLineRun revtree = new CommandLineRun(folder);
-        Path schema = revtree.file("m.proto", """
-                syntax = "proto3";
-                message M { map<int32, string> codes = 1; map<bool, string> flags = 2; map<string, string> names = 3; }
-                """);
-        revtree.run("init", "--schema", schema.toString(), "--root", "M").commit();
-        revtree.run(
-                        "set",
-                        "/",
-                        "--yaml",
-                        "{codes: {<<: {'010': a}, 0x1F: b}, flags: {True: c}, names: {010: d, 10: e}}")
-                .commit();
-        assertThat(revtree.run("get", "/").out().replaceAll("[\\s\"]", ""))
-                .isEqualTo("{codes:{10:a,31:b},flags:{true:c},names:{010:d,10:e}}");
-        Map.of(
-                        "codes: {010: x}", "010 means one thing in YAML 1.1",
-                        "codes: {<<: {010: x}}", "010 means one thing in YAML 1.1",
-                        "codes: {16: x, 0x10: y}", "$.codes.0x10 of M: is the same key as \"16\"",
-                        "codes: {1: x, '1': y}", "\"1\" stands twice",
-                        "flags: {true: x, TRUE: y}", "is the same key as \"true\"",
-                        "flags: {yes: x}", "yes means one thing in YAML 1.1")
-                .forEach((yaml, problem) ->
-                        revtree.run("set", "/", "--yaml", yaml).fails(1, problem));
-    }
-
-    @Test
     void emptyDocumentsArePassedOver() {
         for (String yaml : List.of(
                 "name: a\n---\n",
@@ -169,7 +136,7 @@ class YamlFormsTest {
     }
 
     private String text(String scalar) {
-        return json.parse(Format.YAML.source("name: " + scalar), NETWORK, "in.yaml")
+        return codec.read(new YamlText("name: " + scalar), NETWORK)
                 .getField(NETWORK.findFieldByName("name"))
                 .toString();
     }

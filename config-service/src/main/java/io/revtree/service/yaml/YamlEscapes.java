@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.revtree.cli.yaml;
+package io.revtree.service.yaml;
 
 import io.revtree.json.ForeignCharacter;
 import io.revtree.json.InvalidJsonException;
