@@ -86,3 +86,6 @@ interface PendingChange {
 }
 
 type Side = 'ours' | 'theirs';
+
+/** A step into JSON: the name of a member, or the index of an element. */
+type Step = string | number;
