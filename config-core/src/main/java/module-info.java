@@ -11,6 +11,8 @@ module io.revtree {
 
     exports io.revtree;
     exports io.revtree.options;
+    exports io.revtree.align to
+            io.revtree.service;
     exports io.revtree.json to
             io.revtree.server,
             io.revtree.service,

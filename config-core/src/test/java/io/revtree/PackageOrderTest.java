@@ -18,10 +18,12 @@ class PackageOrderTest {
     /** Packages from the bottom up. {@code io.revtree} is two layers: the values and exceptions, and the front door. */
     private static final List<String> ORDER = List.of(
             "io.revtree.thread",
+            "io.revtree.align",
             "values and faults",
             "io.revtree.json",
             "io.revtree.wire",
             "io.revtree.schema",
+            "io.revtree.value",
             "io.revtree.collection",
             "io.revtree.object",
             "io.revtree.prolly",

@@ -2,11 +2,11 @@ package io.revtree.tree;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.NodeNotFoundException;
+import io.revtree.json.Misspelling;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -100,7 +100,7 @@ final class PatternCheck {
                 .filter(place -> place.container == null)
                 .flatMap(place -> place.type.children().stream())
                 .forEach(field -> names.add(field.name()));
-        String near = nearest(wanted, names);
+        String near = Misspelling.nearest(wanted, names);
         if (near != null) {
             List<String> corrected = new ArrayList<>(segments);
             corrected.set(matched, near);
@@ -128,40 +128,5 @@ final class PatternCheck {
 
     private static String text(List<String> segments) {
         return "/" + String.join("/", segments);
-    }
-
-    /** Returns the name that differs least from a text, by at most a third of its letters; null if none is so near. */
-    private static @Nullable String nearest(String text, Set<String> names) {
-        return names.stream()
-                .filter(name -> Math.abs(name.length() - text.length()) <= slipsMax(name)
-                        && slips(text, name) <= slipsMax(name))
-                .min(Comparator.comparingInt(name -> slips(text, name)))
-                .orElse(null);
-    }
-
-    private static int slipsMax(String name) {
-        return Math.max(1, name.length() / 3);
-    }
-
-    /** Returns how many letters have to be inserted, deleted, replaced, or swapped with the next one. */
-    private static int slips(String one, String other) {
-        int[][] slips = new int[one.length() + 1][other.length() + 1];
-        for (int i = 0; i <= one.length(); i++) {
-            for (int j = 0; j <= other.length(); j++) {
-                if (i == 0 || j == 0) {
-                    slips[i][j] = i + j;
-                    continue;
-                }
-                boolean same = one.charAt(i - 1) == other.charAt(j - 1);
-                int least =
-                        Math.min(slips[i - 1][j - 1] + (same ? 0 : 1), Math.min(slips[i - 1][j], slips[i][j - 1]) + 1);
-                boolean swapped = i > 1
-                        && j > 1
-                        && one.charAt(i - 1) == other.charAt(j - 2)
-                        && one.charAt(i - 2) == other.charAt(j - 1);
-                slips[i][j] = swapped ? Math.min(least, slips[i - 2][j - 2] + 1) : least;
-            }
-        }
-        return slips[one.length()][other.length()];
     }
 }
