@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.schema.Declarations;
+import io.revtree.schema.OwnerOptions;
 import io.revtree.schema.TreeSchema;
 import io.revtree.wire.FieldRole;
 import java.util.HashMap;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The shape of a tree: the type of its root, the fields that are nodes of their own, and their keys. Immutable.
  *
- * <p>A schema comes from annotations in the protos ({@code revtree/options.proto}, {@code revtree/merge.proto}, or
- * options with the same numbers and shapes), from code with a {@link Builder}, or from both.
+ * <p>A schema comes from annotations in the protos ({@code revtree/options.proto}, {@code revtree/merge.proto},
+ * {@code revtree/rules.proto}, or options with the same numbers and shapes), from code with a {@link Builder}, or from both.
  *
  * <p>{@link InvalidSchemaException} lists all faults when the schema is built. A key must be a field of the child, and
  * not a float, bytes, message, repeated or real-time field. A child must be a message, not a group, and not in a oneof
@@ -196,6 +197,7 @@ public final class Schema {
         private final Map<String, List<String>> children = new HashMap<>();
         private final Map<String, FieldRole> roles = new HashMap<>();
         private final Map<String, MergePolicy> merges = new HashMap<>();
+        private OwnerOptions options = OwnerOptions.NONE;
         private FileDescriptorSet further = FileDescriptorSet.getDefaultInstance();
 
         private Builder(Message prototype) {
@@ -272,6 +274,39 @@ public final class Schema {
         }
 
         /**
+         * Switches deep merges on: lists of messages merge by element, and an Any merges like a sub-message. A tree gets
+         * this setting when it is created, or by {@link ConfigBranch#upgradeSchema}. It needs format version 2.
+         *
+         * @return this builder
+         */
+        public Builder deepMerge() {
+            return deepMerge(true);
+        }
+
+        /**
+         * Switches deep merges on or off. A schema that says neither leaves them as the tree has them.
+         *
+         * @param isOn false to switch them off, whatever the annotation and the tree say
+         * @return this builder
+         */
+        public Builder deepMerge(boolean isOn) {
+            options = options.withDeepMerge(prototype.getDescriptorForType().getFullName(), isOn);
+            return this;
+        }
+
+        /**
+         * Names the field by which deep merges align the elements of a list. It does not switch deep merges on.
+         *
+         * @param field the full name of a list of messages, also in a type that only an Any holds
+         * @param key the name of a field of the elements; empty to remove the key that the annotation or the tree has
+         * @return this builder
+         */
+        public Builder mergeKey(String field, String key) {
+            options = options.withMergeKey(field, key);
+            return this;
+        }
+
+        /**
          * Adds proto files that the root's file does not import, so that JSON can show and set their messages in an
          * Any. They are stored with the schema.
          *
@@ -291,7 +326,7 @@ public final class Schema {
          * @throws InvalidSchemaException if it has faults, with a list of all
          */
         public Schema build() {
-            return Schema.of(prototype, new Declarations(children, roles, merges), further);
+            return Schema.of(prototype, new Declarations(children, roles, merges, options), further);
         }
     }
 }

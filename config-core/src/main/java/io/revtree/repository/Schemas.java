@@ -66,6 +66,14 @@ public final class Schemas {
         return isOwn ? withProgram(head) : head;
     }
 
+    /**
+     * Returns the schema whose ways to merge hold for a commit on a head that links {@code head}. They are the tree's,
+     * whatever the program was compiled with.
+     */
+    public TreeSchema effective(BlobId head) {
+        return read(next(head));
+    }
+
     /** Returns whether this is the schema with which the tree was opened. */
     boolean isProgram(BlobId schema) {
         return schema.equals(stored.id());
@@ -216,7 +224,7 @@ public final class Schemas {
      */
     public TreeSchema declaring(Descriptor type, BlobId head) {
         TreeSchema found = isOwn ? null : program.declares(type) ? program : cache.declaring(type);
-        return found != null ? found : read(next(head));
+        return found != null ? found : effective(head);
     }
 
     /** Adds the schema of the program to the objects of a first commit, and returns its id. */

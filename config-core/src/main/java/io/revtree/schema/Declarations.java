@@ -21,9 +21,13 @@ import org.jspecify.annotations.Nullable;
  *     container without keys
  * @param roles access to a field by its full name
  * @param merges merge policy by the full name of the message type
+ * @param options the options of the tree's owner
  */
 public record Declarations(
-        Map<String, List<String>> children, Map<String, FieldRole> roles, Map<String, MergePolicy> merges) {
+        Map<String, List<String>> children,
+        Map<String, FieldRole> roles,
+        Map<String, MergePolicy> merges,
+        OwnerOptions options) {
 
     /** No declarations: the annotations alone count. */
     public static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
@@ -33,6 +37,12 @@ public record Declarations(
         children = Map.copyOf(children);
         roles = Map.copyOf(roles);
         merges = Map.copyOf(merges);
+    }
+
+    /** Creates declarations without options of the owner. */
+    public Declarations(
+            Map<String, List<String>> children, Map<String, FieldRole> roles, Map<String, MergePolicy> merges) {
+        this(children, roles, merges, OwnerOptions.NONE);
     }
 
     /**
@@ -91,7 +101,7 @@ public record Declarations(
      * Returns the files with the declarations as annotations, and adds to {@code problems} the names that are not in
      * any file.
      *
-     * @param further the files of types for an Any, in which nothing can be declared
+     * @param further the files of types for an Any, in which no child, access or policy can be declared
      */
     FileDescriptorSet addTo(FileDescriptorSet files, FileDescriptorSet further, List<String> problems) {
         Set<String> left = new HashSet<>(children.keySet());

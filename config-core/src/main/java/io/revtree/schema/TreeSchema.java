@@ -3,6 +3,7 @@ package io.revtree.schema;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -17,11 +18,14 @@ import io.revtree.wire.MessageShape;
 import io.revtree.wire.Shapes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The compiled schema of a tree, with the form in which it is stored. Immutable. */
@@ -34,17 +38,56 @@ public final class TreeSchema {
     private final FileDescriptorSet imported;
     private final AnyTypes anyTypes;
     private final byte[] storedBody;
-    private volatile @Nullable Map<String, Descriptor> messageTypes;
+    private final SchemaTypes types;
+    private final OwnerOptions options;
+    private final boolean isDeepMerge;
 
-    private TreeSchema(NodeType root, FileDescriptorSet imported, AnyTypes anyTypes) {
+    /** The numbers of the merge keys, by the full name of a message and the number of its list. */
+    private final Map<String, Map<Integer, Integer>> mergeKeys = new HashMap<>();
+
+    /** Creates a schema from files whose annotations are the options that are set. */
+    private TreeSchema(
+            NodeType root, FileDescriptorSet imported, AnyTypes anyTypes, SchemaTypes types, OwnerOptions options) {
         this.root = root;
         this.imported = imported;
         this.anyTypes = anyTypes;
+        this.types = types;
+        this.options = options;
+        this.isDeepMerge = !options.of(OwnerOption.DEEP_MERGE).isEmpty();
+        options.of(OwnerOption.MERGE_KEY).forEach((name, key) -> {
+            FieldDescriptor list = Objects.requireNonNull(types.field(name));
+            mergeKeys
+                    .computeIfAbsent(list.getContainingType().getFullName(), absent -> new HashMap<>())
+                    .put(
+                            list.getNumber(),
+                            list.getMessageType().findFieldByName(key).getNumber());
+        });
         ByteWriter body = new ByteWriter();
         body.string(root.fullName());
         body.bytes(
                 canonical(anyTypes.addTo(imported, root.descriptor().getFile().getName())));
         this.storedBody = body.toByteArray();
+    }
+
+    /**
+     * Creates a schema with the options that a function makes of those that the files state.
+     *
+     * @param options returns options that fit the types
+     */
+    private static TreeSchema of(
+            NodeType root,
+            FileDescriptorSet imported,
+            AnyTypes anyTypes,
+            BiFunction<OwnerOptions, SchemaTypes, OwnerOptions> options) {
+        SchemaTypes types = new SchemaTypes(
+                root.descriptor(), anyTypes.with(root.descriptor().getFile()), SchemaFiles.messages(imported));
+        OwnerOptions annotated = OwnerAnnotations.read(imported, anyTypes.files());
+        OwnerOptions wanted = options.apply(annotated, types);
+        if (wanted.set().equals(annotated)) {
+            return new TreeSchema(root, imported, anyTypes, types, wanted);
+        }
+        AnyTypes further = new AnyTypes(OwnerAnnotations.write(anyTypes.files(), wanted), anyTypes.byName());
+        return new TreeSchema(root, OwnerAnnotations.write(imported, wanted), further, types, wanted);
     }
 
     static byte[] canonical(FileDescriptorSet files) {
@@ -77,10 +120,14 @@ public final class TreeSchema {
         FileDescriptorSet files = declarations.addTo(SchemaFiles.of(type), further, undeclarable);
         Set<String> problems = new LinkedHashSet<>(undeclarable);
         NodeType root = new SchemaCompiler(files, problems).compile(prototype.getDefaultInstanceForType());
-        SchemaProblems.refuse(problems);
         AnyTypes anyTypes = AnyTypes.of(type.getFile(), files, further);
         root.allowInAny(anyTypes.byName());
-        return new TreeSchema(root, files, anyTypes);
+        return of(root, files, anyTypes, (annotated, types) -> {
+            OwnerOptions stated = annotated.overlaidBy(declarations.options());
+            stated.check(types, problems);
+            SchemaProblems.refuse(problems);
+            return stated;
+        });
     }
 
     /**
@@ -117,6 +164,26 @@ public final class TreeSchema {
     /** Returns the root's type. */
     public NodeType root() {
         return root;
+    }
+
+    /** Returns whether lists merge by element, and an Any like a sub-message. */
+    public boolean isDeepMerge() {
+        return isDeepMerge;
+    }
+
+    /**
+     * Returns the name of the field by which the elements of a list are aligned, whether or not deep merges are on.
+     *
+     * @param list a field of this schema or of another version of it, in which the list and its key can have other names
+     * @return the name in the list's own type of elements; null if there is no key, or that type lacks it
+     */
+    public @Nullable String mergeKey(FieldDescriptor list) {
+        Map<Integer, Integer> lists = mergeKeys.get(list.getContainingType().getFullName());
+        Integer number = lists == null ? null : lists.get(list.getNumber());
+        FieldDescriptor key = number == null || list.getJavaType() != FieldDescriptor.JavaType.MESSAGE
+                ? null
+                : list.getMessageType().findFieldByNumber(number);
+        return key == null ? null : key.getName();
     }
 
     /**
@@ -218,12 +285,7 @@ public final class TreeSchema {
 
     /** Returns all message types by their full names. */
     Map<String, Descriptor> messageTypes() {
-        Map<String, Descriptor> types = messageTypes;
-        if (types == null) {
-            types = anyTypes.with(root.descriptor().getFile());
-            messageTypes = types;
-        }
-        return types;
+        return types.byName();
     }
 
     /** Returns whether a type is one of this very schema, and not only named like one. */
@@ -247,8 +309,11 @@ public final class TreeSchema {
                 files.getFileList().forEach(file -> all.put(file.getName(), file));
                 FileDescriptorSet given =
                         FileDescriptorSet.newBuilder().addAllFile(all.values()).build();
-                return new TreeSchema(
-                        root, imported, AnyTypes.of(root.descriptor().getFile(), imported, given));
+                return of(
+                        root,
+                        imported,
+                        AnyTypes.of(root.descriptor().getFile(), imported, given),
+                        (annotated, both) -> annotated.overlaidBy(options).fitting(both));
             } catch (InvalidSchemaException e) {
                 // The files of the two schemas do not fit together.
             }

@@ -59,7 +59,8 @@ public final class Protoc {
             "google/protobuf/type.proto",
             "google/protobuf/wrappers.proto",
             "revtree/options.proto",
-            "revtree/merge.proto");
+            "revtree/merge.proto",
+            "revtree/rules.proto");
 
     private static final String OTHER_TEMPORARY =
             "name another folder with -Djava.io.tmpdir=DIR (REVTREE_JAVA_OPTS passes it to ./revtree)";

@@ -1,0 +1,81 @@
+package io.revtree.schema;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import io.revtree.wire.FieldRole;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All message types of one schema, including those that only an Any holds.
+ *
+ * @param root the type of the root
+ * @param byName the types by their full names
+ * @param annotated the types that the root's file has or imports, with the declarations made in code
+ */
+record SchemaTypes(Descriptor root, Map<String, Descriptor> byName, Map<String, DescriptorProto> annotated) {
+
+    /** Returns the field with a full name; null if there is none. */
+    @Nullable
+    FieldDescriptor field(String name) {
+        int dot = name.lastIndexOf('.');
+        Descriptor owner = dot < 0 ? null : byName.get(name.substring(0, dot));
+        return owner == null ? null : owner.findFieldByName(name.substring(dot + 1));
+    }
+
+    boolean isKeyedChild(FieldDescriptor field) {
+        List<String> key = Annotations.childKey(declared(field));
+        return key != null && !key.isEmpty();
+    }
+
+    boolean isRealTime(FieldDescriptor field) {
+        return Annotations.role(Annotations.access(declared(field))) == FieldRole.REAL_TIME;
+    }
+
+    boolean canBeKey(FieldDescriptor field) {
+        return !field.isRepeated() && KeyKind.of(field) != null && !isRealTime(field);
+    }
+
+    private FieldDescriptorProto declared(FieldDescriptor field) {
+        DescriptorProto message = annotated.get(field.getContainingType().getFullName());
+        return message == null ? FieldDescriptorProto.getDefaultInstance() : message.getField(field.getIndex());
+    }
+
+    /**
+     * Returns a function from a message or field of these types to the same one in another version, or to null if that
+     * lacks it. Fields are matched by number. Messages are matched by name, or else by the fields that hold them.
+     */
+    UnaryOperator<@Nullable GenericDescriptor> counterpartsIn(SchemaTypes other) {
+        Map<String, Descriptor> same = new HashMap<>(other.byName);
+        same.keySet().retainAll(byName.keySet());
+        Deque<Descriptor> open = new ArrayDeque<>(
+                same.keySet().stream().sorted().map(byName::get).toList());
+        while (!open.isEmpty()) {
+            for (FieldDescriptor field : open.remove().getFields()) {
+                FieldDescriptor there = counterpart(field, same);
+                if (there != null
+                        && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && there.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && same.putIfAbsent(field.getMessageType().getFullName(), there.getMessageType()) == null) {
+                    open.add(field.getMessageType());
+                }
+            }
+        }
+        return place -> place instanceof FieldDescriptor field
+                ? counterpart(field, same)
+                : place == null ? null : same.get(place.getFullName());
+    }
+
+    private static @Nullable FieldDescriptor counterpart(FieldDescriptor field, Map<String, Descriptor> same) {
+        Descriptor owner = same.get(field.getContainingType().getFullName());
+        return owner == null ? null : owner.findFieldByNumber(field.getNumber());
+    }
+}
