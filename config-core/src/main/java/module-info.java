@@ -11,6 +11,9 @@ module io.revtree {
 
     exports io.revtree;
     exports io.revtree.options;
+    exports io.revtree.value to
+            io.revtree.server,
+            io.revtree.service;
     exports io.revtree.align to
             io.revtree.service;
     exports io.revtree.json to

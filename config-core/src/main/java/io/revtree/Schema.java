@@ -7,6 +7,9 @@ import com.google.protobuf.Message;
 import io.revtree.schema.Declarations;
 import io.revtree.schema.OwnerOptions;
 import io.revtree.schema.TreeSchema;
+import io.revtree.value.LeafDiff;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ValueTypes;
 import io.revtree.wire.FieldRole;
 import java.util.HashMap;
 import java.util.List;
@@ -139,6 +142,44 @@ public final class Schema {
      */
     public Map<String, Descriptor> anyTypes() {
         return tree.root().anyTypes();
+    }
+
+    /**
+     * Returns a value at any depth of a node.
+     *
+     * @param node a message of a tree with this schema
+     * @param field the place of the value
+     * @return the value, which is unset if a field, entry or member on the way is absent
+     * @throws InvalidPathException if a type has no such field, or a list has no such element
+     */
+    public FieldValue get(Message node, FieldPath field) {
+        return NestedValue.of(ValueTypes.of(tree), node).at(field);
+    }
+
+    /**
+     * Returns a node with another value at any depth. Absent messages and entries on the way are added, and an Any is packed again.
+     *
+     * @param <M> the class of the node
+     * @param node a message of a tree with this schema
+     * @param field the place of the value
+     * @param value the value in the form of {@link FieldValue#value}; null clears a field, and removes an entry or an element
+     * @return the changed node
+     * @throws InvalidPathException if a type has no such field, or a list has no such element
+     * @throws TypeMismatchException if the value does not fit the place
+     */
+    @SuppressWarnings("unchecked") // a builder of a message builds messages of its class
+    public <M extends Message> M with(M node, FieldPath field, @Nullable Object value) {
+        return (M) NestedValue.of(ValueTypes.of(tree), node).at(field).replacedBy(value);
+    }
+
+    /**
+     * Returns the smallest differences within a changed node, or within a container without keys. The cost follows the size of the node.
+     *
+     * @param change a change of a tree with this schema
+     * @return the differences in the order of the node's JSON; none if the node was added or removed
+     */
+    public List<LeafChange> leaves(ConfigChange change) {
+        return LeafDiff.of(ValueTypes.of(tree), change);
     }
 
     /**

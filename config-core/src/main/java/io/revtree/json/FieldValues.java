@@ -62,12 +62,18 @@ public final class FieldValues {
 
     /** Returns the key of a map as JSON writes it: {@code 7} for {@code 007}. A text that is not such a key is returned as it is. */
     public static String mapKey(FieldDescriptor map, String spelling) {
-        FieldDescriptor key = map.getMessageType().findFieldByName("key");
+        Object key = keyOf(map, spelling);
+        return key == null
+                ? spelling
+                : Scalars.json(map.getMessageType().findFieldByName("key"), key).getAsString();
+    }
+
+    /** Returns the key of a map that a text spells; null if the map cannot have it. */
+    public static @Nullable Object keyOf(FieldDescriptor map, String spelling) {
         try {
-            return Scalars.json(key, Scalars.value(key, new JsonPrimitive(spelling)))
-                    .getAsString();
+            return Scalars.value(map.getMessageType().findFieldByName("key"), new JsonPrimitive(spelling));
         } catch (UnfitJsonException e) {
-            return spelling;
+            return null;
         }
     }
 
@@ -113,10 +119,11 @@ public final class FieldValues {
     private static String unknown(Message owner, String number) {
         int known = Integer.parseInt(number);
         UnknownFieldSet fields = owner.getUnknownFields();
-        if (!fields.hasField(known)) {
-            return UNSET;
-        }
-        UnknownFieldSet.Field field = fields.getField(known);
+        return fields.hasField(known) ? unknown(known, fields.getField(known)) : UNSET;
+    }
+
+    /** Returns a field that the schema does not have in protobuf's text format, on one line. */
+    public static String unknown(int known, UnknownFieldSet.Field field) {
         List<ByteString> texts = field.getLengthDelimitedList();
         if (!texts.isEmpty() && texts.stream().allMatch(FieldValues::isText)) {
             return texts.stream()

@@ -1,9 +1,11 @@
 package io.revtree.json;
 
 import com.google.gson.JsonElement;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -127,6 +129,45 @@ public final class JsonCodec {
      */
     public JsonElement element(Message message) {
         return new JsonText(line(message)).parse();
+    }
+
+    /**
+     * Writes the value of a field as a JSON element.
+     *
+     * @param field the field
+     * @param value as protobuf's reflection has it: all of a list or map, or one element
+     * @return the element
+     */
+    public JsonElement element(FieldDescriptor field, Object value) {
+        if (!(value instanceof Message) && !(value instanceof List)) {
+            return Scalars.json(field, value);
+        }
+        TextOutput text = new TextOutput(false);
+        new MessageWriter(types.apply(field.getContainingType()), text, false).write(field, value);
+        return new JsonText(text.toString()).parse();
+    }
+
+    /**
+     * Returns the message in an Any, if this codec writes it by its fields.
+     *
+     * @param schemaType any type of the schema
+     * @param url the type URL of the Any
+     * @param bytes its value
+     * @param depth the number of messages from the outermost Any to this one
+     * @return the message; null if its type is not known, the bytes are not of that type, or it is nested too deeply
+     */
+    public @Nullable Message unpack(Descriptor schemaType, String url, ByteString bytes, int depth) {
+        return types.apply(schemaType).unpack(url, bytes, depth);
+    }
+
+    /**
+     * Returns whether the JSON of a type is an object of its fields. Times, wrappers, Struct and Any have forms of their own.
+     *
+     * @param type the type
+     * @return true for an ordinary message
+     */
+    public static boolean hasFieldsAsMembers(Descriptor type) {
+        return JsonTypes.isObject(type);
     }
 
     /**

@@ -1,12 +1,16 @@
 package io.revtree.json;
 
 import com.google.protobuf.ApiProto;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.WrappersProto;
@@ -25,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonTypes {
 
     static final String ANY = "google.protobuf.Any";
+
+    /** The limit for messages nested in an Any. An Any below it is written by its bytes. */
+    private static final int DEPTH_MAX = 100;
 
     private static final List<FileDescriptor> WELL_KNOWN = List.of(
             ApiProto.getDescriptor(),
@@ -64,6 +71,23 @@ final class JsonTypes {
     Descriptor find(String url) {
         int slash = url.lastIndexOf('/');
         return slash < 0 ? null : byName.get(url.substring(slash + 1));
+    }
+
+    /**
+     * Returns the message in an Any; null where the schema does not have its type, the bytes are not a message of that type, or it is too deep.
+     *
+     * @param depth the number of messages from the outermost Any to this one
+     */
+    @Nullable
+    Message unpack(String url, ByteString bytes, int depth) {
+        Descriptor type = depth < DEPTH_MAX ? find(url) : null;
+        try {
+            return type == null
+                    ? null
+                    : DynamicMessage.newBuilder(type).mergeFrom(bytes).buildPartial();
+        } catch (InvalidProtocolBufferException e) {
+            return null;
+        }
     }
 
     /** Returns the field that a member of an object stands for. A proto name goes before another field's JSON name. */

@@ -7,23 +7,20 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /** Writes a message as JSON that reads back equal. Not thread-safe. */
 final class MessageWriter {
 
     /** The member with the encoded fields that have no name in the schema: unknown fields and extensions. */
     static final String UNKNOWN = "@unknown";
-
-    /** The limit for messages nested in an Any. An Any below it is written by its bytes. */
-    private static final int DEPTH_MAX = 100;
 
     private final JsonTypes types;
     private final JsonSink out;
@@ -54,6 +51,17 @@ final class MessageWriter {
             writeOwnForm(message);
         }
         depth = outer;
+    }
+
+    /** Writes all values of a list or map, or a single one. */
+    void write(FieldDescriptor field, Object value) {
+        if (!(value instanceof List<?> items)) {
+            writeValue(field, value);
+        } else if (field.isMapField()) {
+            writeEntries(field, entries(field, items, unknown -> {}));
+        } else {
+            writeField(field, items);
+        }
     }
 
     private void writeOwnForm(Message message) {
@@ -129,28 +137,39 @@ final class MessageWriter {
 
     /** Writes a map, and returns the encoded entries whose value is unknown to their enum. */
     private ByteString writeMap(FieldDescriptor map, List<?> entries) {
+        List<ByteString> unknown = new ArrayList<>(0);
+        Map<String, Object> known = entries(map, entries, unknown::add);
+        if (!known.isEmpty()) {
+            out.name(map.getName());
+            writeEntries(map, known);
+        }
+        return ByteString.copyFrom(unknown);
+    }
+
+    /** Returns the values of a map by their keys, and passes on the encoded entries whose value is unknown to their enum. */
+    private static Map<String, Object> entries(FieldDescriptor map, List<?> entries, Consumer<ByteString> unknown) {
         FieldDescriptor key = map.getMessageType().findFieldByName("key");
         FieldDescriptor value = map.getMessageType().findFieldByName("value");
         Map<String, Object> known = new LinkedHashMap<>();
-        ByteString unknown = ByteString.EMPTY;
         for (Object each : entries) {
             Message entry = (Message) each;
             if (entry.getUnknownFields().hasField(value.getNumber())) {
-                unknown = unknown.concat(encoded(map, entry, value));
+                unknown.accept(encoded(map, entry, value));
             } else {
                 known.put(Scalars.json(key, entry.getField(key)).getAsString(), entry.getField(value));
             }
         }
-        if (!known.isEmpty()) {
-            out.name(map.getName());
-            out.beginObject();
-            known.forEach((name, held) -> {
-                out.name(name);
-                writeValue(value, held);
-            });
-            out.endObject();
-        }
-        return unknown;
+        return known;
+    }
+
+    private void writeEntries(FieldDescriptor map, Map<String, Object> entries) {
+        FieldDescriptor value = map.getMessageType().findFieldByName("value");
+        out.beginObject();
+        entries.forEach((name, held) -> {
+            out.name(name);
+            writeValue(value, held);
+        });
+        out.endObject();
     }
 
     /** Encodes an entry as it was: its value is among the unknown fields, and the message has a default in its place. */
@@ -187,7 +206,7 @@ final class MessageWriter {
             out.value(new JsonObject());
             return;
         }
-        Message content = depth < DEPTH_MAX ? content(any) : null;
+        Message content = types.unpack(any.getTypeUrl(), any.getValue(), depth);
         if (content == null) {
             // An Any of an Any in the shorter form would be taken for the outer one.
             out.value(
@@ -207,18 +226,6 @@ final class MessageWriter {
                 json.add(OpaqueForm.BYTES, Scalars.json(any.getValue()));
             }
             out.value(json);
-        }
-    }
-
-    /** Returns what is packed; null where the schema does not have its type, or the bytes are not a message of that type. */
-    private @Nullable Message content(Any any) {
-        Descriptor type = types.find(any.getTypeUrl());
-        try {
-            return type == null
-                    ? null
-                    : DynamicMessage.newBuilder(type).mergeFrom(any.getValue()).buildPartial();
-        } catch (InvalidProtocolBufferException e) {
-            return null;
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.revtree.CorruptObjectException;
 import io.revtree.SchemaMismatchException;
+import io.revtree.json.JsonCodec;
 import io.revtree.wire.MessageShape;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,7 @@ public final class NodeType {
     private final List<ChildField> inNameOrder = new ArrayList<>();
     private final Map<String, ChildField> byName = new HashMap<>();
     private Map<String, Descriptor> anyTypes = Map.of();
+    private volatile @Nullable JsonCodec codec;
 
     NodeType(Message defaultInstance, MessageShape shape, boolean atomic) {
         this.defaultInstance = defaultInstance;
@@ -110,6 +112,16 @@ public final class NodeType {
      */
     public Map<String, Descriptor> anyTypes() {
         return anyTypes;
+    }
+
+    /** Returns the JSON codec for all messages of the tree that has this type as its root. */
+    public JsonCodec codec() {
+        JsonCodec made = codec;
+        if (made == null) {
+            made = new JsonCodec(descriptor(), anyTypes);
+            codec = made;
+        }
+        return made;
     }
 
     /** Returns the message type. It is the generated one if the schema was compiled with a generated prototype. */

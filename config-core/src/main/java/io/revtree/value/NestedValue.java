@@ -1,0 +1,292 @@
+package io.revtree.value;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.revtree.FieldPath;
+import io.revtree.FieldValue;
+import io.revtree.InvalidPathException;
+import io.revtree.TypeMismatchException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value inside a node, with the way to it. It unpacks an Any and finds its parts only when they are asked for, and then keeps them, so a
+ * walk costs what it visits. Thread-safe.
+ */
+public final class NestedValue implements FieldValue {
+
+    final ValueTypes types;
+
+    /** The number of messages from the outermost Any to here; 0 outside of an Any. */
+    final int anyDepth;
+
+    /** The parts that this value is one of; null for the node. */
+    private final @Nullable Parts owner;
+
+    /** The name among the members of the owner, or the position among its elements. */
+    private final Object key;
+
+    /** The field that has this value or element; null for a node, for the message in an Any and for an unknown field. */
+    private final @Nullable FieldDescriptor field;
+
+    private final @Nullable Object value;
+
+    /** Set for a child node inside the message of another node: paths begin here. */
+    private final boolean isNode;
+
+    private volatile @Nullable Parts parts;
+
+    NestedValue(Parts owner, Object key, @Nullable FieldDescriptor field, @Nullable Object value) {
+        this(owner.whole.types, owner.anyDepthOfParts(), owner, key, field, value, false);
+    }
+
+    private NestedValue(
+            ValueTypes types,
+            int anyDepth,
+            @Nullable Parts owner,
+            Object key,
+            @Nullable FieldDescriptor field,
+            @Nullable Object value,
+            boolean isNode) {
+        this.types = types;
+        this.anyDepth = anyDepth;
+        this.owner = owner;
+        this.key = key;
+        this.field = field;
+        this.value = value;
+        this.isNode = isNode;
+    }
+
+    /** Returns a node as a value. */
+    public static NestedValue of(ValueTypes types, Message node) {
+        return new NestedValue(types, 0, null, "", null, node, true);
+    }
+
+    /** Returns this value as a node of its own: the paths of its parts begin here, while their pointers stay. */
+    NestedValue asNode() {
+        return new NestedValue(types, anyDepth, owner, key, field, value, true);
+    }
+
+    /** Returns this place without a value. */
+    NestedValue unset() {
+        return new NestedValue(types, anyDepth, owner, key, field, null, isNode);
+    }
+
+    /**
+     * Returns the value at a path below this one. It is unset where a field, entry or member is absent, also on the way.
+     *
+     * @throws InvalidPathException if the type has no such field, or a list has no such element
+     */
+    public NestedValue at(FieldPath path) {
+        NestedValue found = this;
+        Deque<FieldPath.Step> rest = new ArrayDeque<>(path.steps());
+        while (!rest.isEmpty()) {
+            Parts within = found.structure();
+            if (within == null) {
+                throw found.refusal(found.whyLeaf());
+            }
+            found = within.take(rest);
+        }
+        return found;
+    }
+
+    private String whyLeaf() {
+        Descriptor type = messageType();
+        if (type == null || !type.getFullName().equals(Parts.ANY)) {
+            return "is a single value, which has no parts; end the path here";
+        }
+        return value == null
+                ? "is unset, so the type of its fields is not known; give the whole value, with its \"@type\""
+                : "holds a type that the schema does not have, so it has no fields; add the file of that type to the schema";
+    }
+
+    /** Returns the fault of a path that cannot go on from this value. */
+    InvalidPathException refusal(String problem) {
+        return new InvalidPathException(isNode ? "the node" : path().toString(), problem);
+    }
+
+    /**
+     * Returns the outermost message with another value in the place of this one. Absent messages on the way are added.
+     *
+     * @param newValue as {@link #value} returns it; null clears a field, and removes an entry or element
+     * @throws TypeMismatchException if the value does not have the type of this place
+     */
+    public Message replacedBy(@Nullable Object newValue) {
+        Descriptor type = messageType();
+        if (type != null
+                && newValue != null
+                && !(newValue instanceof Message message
+                        && message.getDescriptorForType().getFullName().equals(type.getFullName()))) {
+            throw mismatch(type.getFullName(), newValue);
+        }
+        NestedValue place = this;
+        Object changed = newValue;
+        try {
+            while (place.owner != null) {
+                if (changed == null && place.value == null) {
+                    return place.outermost();
+                }
+                changed = place.owner.with(place.key, changed);
+                place = place.owner.whole;
+            }
+        } catch (IllegalArgumentException e) {
+            throw mismatch(
+                    isWholeList() ? "a List" : String.valueOf(field == null ? null : field.getJavaType()),
+                    Objects.requireNonNull(newValue, e::toString));
+        }
+        return ofSameClass(place.outermost(), changed == null ? ByteString.EMPTY : ((Message) changed).toByteString());
+    }
+
+    private Message outermost() {
+        NestedValue outer = this;
+        while (outer.owner != null) {
+            outer = outer.owner.whole;
+        }
+        return (Message) Objects.requireNonNull(outer.value);
+    }
+
+    private Message ofSameClass(Message prototype, ByteString bytes) {
+        try {
+            return prototype.newBuilderForType().mergeFrom(bytes).buildPartial();
+        } catch (InvalidProtocolBufferException e) {
+            throw refusal("cannot have this value: " + e.getMessage());
+        }
+    }
+
+    private TypeMismatchException mismatch(String expected, Object given) {
+        String type = given instanceof Message message
+                ? message.getDescriptorForType().getFullName()
+                : given.getClass().getSimpleName();
+        return new TypeMismatchException(path().toString(), "takes " + expected + ", not this " + type);
+    }
+
+    @Override
+    public FieldPath path() {
+        Deque<FieldPath.Step> steps = new ArrayDeque<>();
+        for (NestedValue place = this; !place.isNode && place.owner != null; place = place.owner.whole) {
+            steps.push(place.owner.step(place.key));
+        }
+        return new FieldPath(List.copyOf(steps));
+    }
+
+    @Override
+    public String pointer() {
+        Deque<String> tokens = new ArrayDeque<>();
+        for (NestedValue place = this; place.owner != null; place = place.owner.whole) {
+            String token = place.value instanceof UnknownField ? "@unknown" : place.key.toString();
+            tokens.push("/" + token.replace("~", "~0").replace("/", "~1"));
+        }
+        return String.join("", tokens);
+    }
+
+    @Override
+    public int position() {
+        return key instanceof Integer position ? position : -1;
+    }
+
+    @Override
+    public @Nullable Object value() {
+        return value instanceof UnknownField unknown ? unknown.values() : value;
+    }
+
+    @Override
+    public String json() {
+        return element().toString();
+    }
+
+    /** Returns the value of {@link #json}. */
+    public JsonElement element() {
+        if (value == null) {
+            return JsonNull.INSTANCE;
+        }
+        if (value instanceof UnknownField unknown) {
+            return unknown.json();
+        }
+        return value instanceof Message message
+                ? types.codec().element(message)
+                : types.codec().element(Objects.requireNonNull(field), value);
+    }
+
+    /** Returns the value without the quotes of a text; the JSON of any other value. */
+    public String text() {
+        if (value instanceof String text) {
+            return text;
+        }
+        JsonElement json = element();
+        return json.isJsonPrimitive() ? json.getAsString() : json.toString();
+    }
+
+    @Override
+    public List<NestedValue> parts() {
+        Parts within = structure();
+        return within == null ? List.of() : within.all();
+    }
+
+    /** Passes each value without parts at or below this one to an action, in the order of the JSON. An empty message is such a leaf. */
+    public void forEachLeaf(Consumer<NestedValue> action) {
+        List<NestedValue> all = parts();
+        if (all.isEmpty() && value != null) {
+            action.accept(this);
+        }
+        all.forEach(part -> part.forEachLeaf(action));
+    }
+
+    /** Returns the field that has this value or element; null for a node, for the message in an Any and for an unknown field. */
+    public @Nullable FieldDescriptor field() {
+        return field;
+    }
+
+    /** Returns whether this is a repeated field or a map as a whole. */
+    public boolean isWholeList() {
+        return field != null && field.isRepeated() && position() < 0;
+    }
+
+    /** Returns the type of a place that holds one message; null for any other place. */
+    public @Nullable Descriptor messageType() {
+        if (value instanceof Message message) {
+            return message.getDescriptorForType();
+        }
+        return field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !isWholeList()
+                ? field.getMessageType()
+                : null;
+    }
+
+    /** Returns the name among the members of the value above, or the position among its elements. */
+    Object key() {
+        return key;
+    }
+
+    /** Returns the members or elements; null for a single value. An unset value has those that it could have. */
+    @Nullable
+    Parts structure() {
+        Parts found = parts;
+        if (found == null) {
+            found = Parts.of(this);
+            parts = found;
+        }
+        return found;
+    }
+
+    /** Returns an object that is equal for two values with the same encoding. */
+    Object content() {
+        if (value instanceof Message message) {
+            return message.toByteString();
+        }
+        return value instanceof String || value instanceof ByteString ? value : json();
+    }
+
+    /** Returns the value for a line that people read: its JSON, {@code unset}, or an unknown field in protobuf's text format. */
+    @Override
+    public String toString() {
+        return value == null ? "unset" : value instanceof UnknownField ? text() : json();
+    }
+}
