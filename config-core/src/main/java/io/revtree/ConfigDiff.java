@@ -1,13 +1,14 @@
 package io.revtree;
 
-import io.revtree.json.ChangeLines;
-import io.revtree.json.JsonCodec;
 import io.revtree.schema.NodeType;
 import io.revtree.tree.DiffScope;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import io.revtree.tree.TreeDiff;
+import io.revtree.value.ChangeLines;
+import io.revtree.value.LeafDiff;
+import io.revtree.value.ValueTypes;
 import io.revtree.watch.PatternTrie;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -168,7 +169,7 @@ public final class ConfigDiff {
 
     /**
      * Returns the differences as {@code revtree diff} prints them, for logs and debuggers: a line for each added or
-     * removed node, and one for each changed field. At most 100 changes are shown. It never throws; if the changes
+     * removed node, and one for each changed leaf. At most 100 changes are shown. It never throws; if the changes
      * cannot be read, the last line says why.
      */
     @Override
@@ -176,8 +177,9 @@ public final class ConfigDiff {
         StringJoiner lines = new StringJoiner("\n");
         try {
             NodeType root = to.context().rootType();
+            ValueTypes types = new ValueTypes(root, list -> null);
             ChangeLines printer = new ChangeLines(
-                    new JsonCodec(root.descriptor(), root.anyTypes()), ChangeLines.Highlighter.NONE, lines::add);
+                    root.codec(), change -> LeafDiff.of(types, change), ChangeLines.Highlighter.NONE, lines::add);
             if (passFirst(ConfigPath.ROOT, CHANGES_SHOWN_MAX, printer::print)) {
                 lines.add("and more; changes() returns all");
             }

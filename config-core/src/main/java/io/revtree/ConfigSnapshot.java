@@ -10,6 +10,7 @@ import io.revtree.log.PathLog;
 import io.revtree.repository.Repository;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
+import io.revtree.value.ValueTypes;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -197,7 +198,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
-     * Returns which commit set each field of a node to the value that it has here, as {@link ConfigBranch#blame} does.
+     * Returns which commit set each field of a node to the value that it has here, as {@link ConfigBranch#blame(String)} does.
      *
      * @param path the path of the node
      * @return the commits of the node's own set fields, by proto name with dots for plain sub-messages
@@ -209,14 +210,44 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     /**
      * Returns which commit of {@link #log()} gave each field of a node the value that it has here. Unlike
-     * {@link #blame}, it names the merge for a value from another branch, so the first parent of each commit has the
+     * {@link #blame(String)}, it names the merge for a value from another branch, so the first parent of each commit has the
      * value that this branch had before.
      *
      * @param path the path of the node
-     * @return the commits of the node's own set fields, by the names that {@link #blame} uses
+     * @return the commits of the node's own set fields, by the names that {@link #blame(String)} uses
      */
     public SortedMap<String, Commit> firstParentBlame(String path) {
         return new Blame(upToDate(), index, absolute(path), true).of(commit, tree);
+    }
+
+    /**
+     * Returns which commit set each leaf of a node, also inside lists, maps, a Struct and an Any. An element keeps its commits when it
+     * moves, or others are inserted before it. For a value from another branch, it is the commit on that branch.
+     *
+     * @param path the path of the node
+     * @param field the value whose leaves are wanted; {@link FieldPath#NODE} for all
+     * @return the leaves that are set, in the order of the node's JSON
+     * @throws InvalidPathException if the node has no such place
+     */
+    public List<LeafOrigin> blame(String path, FieldPath field) {
+        return leafBlame(path, field, false);
+    }
+
+    /**
+     * Returns the same as {@link #blame(String, FieldPath)}, but names the merge for a value from another branch.
+     *
+     * @param path the path of the node
+     * @param field the value whose leaves are wanted; {@link FieldPath#NODE} for all
+     * @return the leaves that are set, in the order of the node's JSON
+     * @throws InvalidPathException if the node has no such place
+     */
+    public List<LeafOrigin> firstParentBlame(String path, FieldPath field) {
+        return leafBlame(path, field, true);
+    }
+
+    private List<LeafOrigin> leafBlame(String path, FieldPath field, boolean isFirstParent) {
+        ValueTypes types = new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey);
+        return new Blame(upToDate(), index, absolute(path), isFirstParent).ofLeaves(commit, tree, types, field);
     }
 
     /** Returns the repository after reading which commits other processes pruned. */

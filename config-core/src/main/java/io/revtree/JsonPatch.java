@@ -35,7 +35,7 @@ final class JsonPatch {
     JsonPatch(Tree from, Tree to) {
         this.from = from;
         this.to = to;
-        this.json = new JsonCodec(rootType().descriptor(), rootType().anyTypes());
+        this.json = rootType().codec();
         TreeDiff.between(from, to, this::add);
     }
 

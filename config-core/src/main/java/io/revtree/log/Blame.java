@@ -1,26 +1,27 @@
 package io.revtree.log;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
+import io.revtree.LeafOrigin;
 import io.revtree.history.CommitObject;
 import io.revtree.index.HistoryIndex;
 import io.revtree.repository.Repository;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
-import io.revtree.wire.Fields;
+import io.revtree.value.LeafSet;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ValueTypes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
- * Finds the commit that last set each own field of a node, by going back through the commits that changed the node. A merge
+ * Finds the commit that last set each own field or leaf of a node, by going back through the commits that changed the node. A merge
  * commit did not set a field that one of its parents has with the same value; if both have it, the first parent is
  * followed. For a change by a pruned commit, the first commit after it that is kept is named.
  * For a single use by one thread.
@@ -44,14 +45,26 @@ public final class Blame {
         this.isFirstParent = isFirstParent;
     }
 
+    /** The values of one version of the node whose commit is not found yet. */
+    interface Open {
+
+        /** Returns whether no value is left. */
+        boolean isEmpty();
+
+        /** Removes the values that an earlier version has too, and returns them as values of that version. */
+        Open takeSame(Node before);
+
+        /** Records that a commit has set all values that are left. */
+        void assign(Commit commit);
+    }
+
     /**
      * The search along one line of first parents.
      *
      * @param changes the commits further back that changed the own fields of the node, at least the one that created it
-     * @param node the node as the next of these commits has it
-     * @param fields the names of the fields whose commit is among them, or behind one of them that is a merge
+     * @param open the values whose commit is among them, or behind one of them that is a merge
      */
-    private record Line(PathChanges changes, Node node, SortedSet<String> fields) {}
+    private record Line(PathChanges changes, Open open) {}
 
     /**
      * Returns the commit that set each field, by the name of the field. Unset fields are left out.
@@ -64,26 +77,56 @@ public final class Blame {
         Node node = tree.find(path);
         if (node == null) {
             tree.read(path, 0);
-            return blame;
+        } else {
+            search(newest, tree, OpenFields.of(node, blame));
         }
-        Deque<Line> lines = new ArrayDeque<>(List.of(new Line(log.ownChanges(newest, tree), node, fields(node))));
+        return blame;
+    }
+
+    /**
+     * Returns the commit that set each leaf at or below a field path, in the order of the node's JSON.
+     *
+     * @param newest the commit to start at
+     * @param tree the tree of that commit
+     * @param types the types of that tree
+     */
+    public List<LeafOrigin> ofLeaves(CommitObject newest, Tree tree, ValueTypes types, FieldPath field) {
+        Node node = tree.find(path);
+        if (node == null) {
+            tree.read(path, 0);
+            return List.of();
+        }
+        NestedValue value = NestedValue.of(types, node.message());
+        List<NestedValue> leaves = new ArrayList<>();
+        if (!value.parts().isEmpty() || !field.equals(FieldPath.NODE)) {
+            value.at(field).forEachLeaf(leaves::add);
+        }
+        Commit[] commits = new Commit[leaves.size()];
+        search(newest, tree, new OpenLeaves(types, value, LeafSet.of(leaves), commits));
+        return IntStream.range(0, commits.length)
+                .mapToObj(
+                        i -> new LeafOrigin(leaves.get(i).path(), leaves.get(i).pointer(), commits[i]))
+                .toList();
+    }
+
+    private void search(CommitObject newest, Tree tree, Open all) {
+        Deque<Line> lines = new ArrayDeque<>(List.of(new Line(log.ownChanges(newest, tree), all)));
         while (!lines.isEmpty()) {
             Line line = lines.pop();
             CommitObject commit = line.changes().next();
             CommitObject firstParent = line.changes().parent();
             for (CommitObject parent : parents(commit)) {
-                Node before = line.fields().isEmpty()
+                Node before = line.open().isEmpty()
                         ? null
                         : repository.ancestor(parent, tree).find(path);
-                SortedSet<String> same = before == null ? new TreeSet<>() : takeSame(before, line);
-                if (before != null && !same.isEmpty()) {
-                    lines.push(new Line(
-                            parent.equals(firstParent) ? line.changes() : log.ownChanges(parent, tree), before, same));
+                Open same = before == null ? null : line.open().takeSame(before);
+                if (same != null && !same.isEmpty()) {
+                    lines.push(
+                            new Line(parent.equals(firstParent) ? line.changes() : log.ownChanges(parent, tree), same));
                 }
             }
-            line.fields().forEach(field -> blame.put(field, commit.commit()));
+            line.open().assign(commit.commit());
         }
-        return blame;
     }
 
     private List<CommitObject> parents(CommitObject commit) {
@@ -94,50 +137,28 @@ public final class Blame {
         return first == null ? List.of() : List.of(first);
     }
 
-    /** Takes the fields from a line that an earlier state of the node has with the same values. */
-    private static SortedSet<String> takeSame(Node before, Line line) {
-        List<String> changed = changed(before, line.node());
-        SortedSet<String> same = new TreeSet<>(line.fields());
-        same.removeIf(field -> changed.stream().anyMatch(other -> within(other, field) || within(field, other)));
-        line.fields().removeAll(same);
-        return same;
-    }
-
     /**
-     * Returns the fields that are set, including those that the schema does not know. Fields of sub-messages are listed
-     * one by one.
+     * Leaves whose commit is not found yet.
+     *
+     * @param commits receives the commit of each leaf, by its number
      */
-    private static SortedSet<String> fields(Node node) {
-        SortedSet<String> fields = new TreeSet<>();
-        addFields(node.message(), "", fields);
-        for (String field : changed(null, node)) {
-            if (fields.stream().noneMatch(known -> within(known, field))) {
-                fields.add(field);
-            }
+    @SuppressWarnings("ArrayRecordComponent") // shared and filled, never compared
+    private record OpenLeaves(ValueTypes types, NestedValue node, LeafSet leaves, Commit[] commits) implements Open {
+
+        @Override
+        public boolean isEmpty() {
+            return leaves.isEmpty();
         }
-        return fields;
-    }
 
-    private static void addFields(Message message, String prefix, SortedSet<String> fields) {
-        message.getAllFields().forEach((field, value) -> {
-            boolean further = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isRepeated();
-            if (further && !((Message) value).getAllFields().isEmpty()) {
-                addFields((Message) value, prefix + field.getName() + ".", fields);
-            } else {
-                fields.add(prefix + field.getName());
-            }
-        });
-    }
+        @Override
+        public Open takeSame(Node before) {
+            NestedValue earlier = NestedValue.of(types, before.message());
+            return new OpenLeaves(types, earlier, leaves.takeSame(earlier, node), commits);
+        }
 
-    private static List<String> changed(@Nullable Node before, Node after) {
-        return Fields.changedPaths(after.type().shape(), before == null ? new byte[0] : before.own(), after.own());
-    }
-
-    /**
-     * Returns whether a field is the other one or lies below it. A sub-message that was added or removed is named as a
-     * whole.
-     */
-    private static boolean within(String field, String other) {
-        return field.startsWith(other) && (field.length() == other.length() || field.charAt(other.length()) == '.');
+        @Override
+        public void assign(Commit commit) {
+            leaves.forEach(number -> commits[number] = commit);
+        }
     }
 }

@@ -260,6 +260,12 @@ public final class NestedValue implements FieldValue {
                 : null;
     }
 
+    /** Returns the value that this one is a part of; null for the node. */
+    @Nullable
+    NestedValue above() {
+        return owner == null ? null : owner.whole;
+    }
+
     /** Returns the name among the members of the value above, or the position among its elements. */
     Object key() {
         return key;

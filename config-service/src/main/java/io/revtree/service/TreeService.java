@@ -1,10 +1,12 @@
 package io.revtree.service;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
+import io.revtree.LeafChange;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
 import io.revtree.json.JsonCodec;
@@ -103,6 +105,12 @@ public interface TreeService {
 
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);
+
+    /** Returns the smallest differences within a change of an answer; none for an added or removed node. */
+    default List<LeafChange> leaves(ConfigChange change) {
+        Message node = change.before() == null ? null : change.after();
+        return node == null ? List.of() : schemaOf(node.getDescriptorForType()).leaves(change);
+    }
 
     /** Returns the JSON codec for the messages of answers, which reads and writes each by its own schema. */
     JsonCodec codec();

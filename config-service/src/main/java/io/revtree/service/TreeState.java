@@ -2,7 +2,9 @@ package io.revtree.service;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.FieldPath;
 import io.revtree.FoundNode;
+import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
@@ -79,4 +81,11 @@ public interface TreeState {
      * @param hasCleared whether a sub-message that lost a part has an entry with the commit that cleared it
      */
     SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared);
+
+    /**
+     * Returns the commit that set each leaf at or below a field path, in the order of the node's JSON.
+     *
+     * @param isFirstParent whether a merge stands for the commits that it brought
+     */
+    List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent);
 }

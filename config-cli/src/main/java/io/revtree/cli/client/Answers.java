@@ -12,6 +12,8 @@ import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
+import io.revtree.FieldPath;
+import io.revtree.LeafOrigin;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import io.revtree.Violation;
@@ -21,6 +23,7 @@ import io.revtree.service.json.TreeJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -99,6 +102,17 @@ record Answers(Schemas schemas) {
         SortedMap<String, Commit> commits = new TreeMap<>();
         element.getAsJsonObject().asMap().forEach((name, commit) -> commits.put(name, commit(commit)));
         return commits;
+    }
+
+    static List<LeafOrigin> origins(JsonObject blame) {
+        Map<String, Commit> commits = commits(member(blame, "commits"));
+        return list(
+                blame,
+                "leaves",
+                leaf -> new LeafOrigin(
+                        FieldPath.parse(text(leaf, "field")),
+                        text(leaf, "pointer"),
+                        Objects.requireNonNull(commits.get(text(leaf, "commit")))));
     }
 
     Message node(JsonElement value) {

@@ -4,7 +4,9 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.FoundNode;
+import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.PageRequest;
@@ -191,6 +193,12 @@ class RemoteState implements TreeState {
         return connection.json(
                 read("blame", path).flag("first_parent", isFirstParent).flag("cleared", hasCleared),
                 answer -> Answers.commits(Answers.member(answer, "fields")));
+    }
+
+    @Override
+    public List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent) {
+        ApiRequest request = read("blame", path).flag("first_parent", isFirstParent);
+        return connection.json(request.with("field", field), Answers::origins);
     }
 
     /** Returns the items of all pages, for a route whose pages continue after their last item. */

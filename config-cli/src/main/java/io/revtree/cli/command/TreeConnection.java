@@ -1,9 +1,11 @@
 package io.revtree.cli.command;
 
 import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.Output;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.value.ChangeLines;
 import org.jspecify.annotations.Nullable;
 
 /** A tree that is open for one command: its service, whether in this process or at a server, and the branch to work on. */
@@ -46,6 +48,11 @@ public final class TreeConnection implements AutoCloseable {
     /** Returns the converter for the messages of all commits. */
     public Json json() {
         return new Json(service.codec());
+    }
+
+    /** Returns a printer of changes by leaf, or else with each list, map, Struct and Any whole. */
+    public ChangeLines changeLines(Output out, boolean isWhole) {
+        return new ChangeLines(service.codec(), isWhole ? null : service::leaves, out.style(), out::line);
     }
 
     @Override

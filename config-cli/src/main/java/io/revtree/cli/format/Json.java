@@ -4,8 +4,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Output;
-import io.revtree.json.ChangeLines;
 import io.revtree.json.FieldValues;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
@@ -56,11 +54,6 @@ public final class Json {
     /** Returns the value of a field on one line, as {@link FieldValues#value} does. */
     public String value(@Nullable Message message, String fieldPath) {
         return new FieldValues(codec).value(message, fieldPath);
-    }
-
-    /** Returns a printer of changes. */
-    public ChangeLines changeLines(Output out) {
-        return new ChangeLines(codec, out.style(), out::line);
     }
 
     /**

@@ -2,44 +2,111 @@ package io.revtree.cli.read;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
+import io.revtree.FieldPath;
+import io.revtree.LeafOrigin;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
 import io.revtree.json.FieldValues;
 import io.revtree.service.TreeState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code blame} command, which prints the commit that last set each field of a node. */
+/** The {@code blame} command, which prints the commit that last set each value of a node. */
 @Command(
         name = "blame",
         description = {
-            "Print the commit that set each field of a node.",
-            "Each line has the name of the field, then the columns of log, separated by tabs."
+            "Print the commit that set each value of a node.",
+            "Each line has a field path, then the columns of log, separated by tabs. A list, map, Struct or Any is one line"
+                    + " as far as one commit has set all of it."
         },
-        footer = {"", "Example: revtree blame /devices/olt-01"})
+        footer = {"", "Examples:", "  revtree blame /devices/olt-01", "  revtree blame /listeners/web 'routes[2]'"})
 public final class BlameCommand extends ReadCommand {
 
-    @Parameters(paramLabel = "PATH", description = "The node.")
+    @Parameters(index = "0", paramLabel = "PATH", description = "The node.")
     private String path = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FIELD",
+            description = "Print each leaf at or below this field path, and no others.")
+    private @Nullable String field;
+
+    @Option(names = "--whole", description = "Print one line for each list, map, Struct and Any, with its last change.")
+    private boolean isWhole;
 
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
+        if (field != null && isWhole) {
+            throw usage("--whole is for all fields of a node; leave out FIELD or --whole");
+        }
+        Map<String, Commit> lines = new LinkedHashMap<>();
+        if (field == null) {
+            addFields(state, lines);
+        } else {
+            state.blame(path, FieldPath.parse(field), false)
+                    .forEach(leaf -> lines.put(leaf.field().toString(), leaf.commit()));
+            if (lines.isEmpty()) {
+                throw new CommandFault(
+                        path + " " + field + ": is unset; log " + path + " lists the commits that may have cleared it");
+            }
+        }
+        Style style = out.style();
+        int width = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
+        lines.forEach((value, commit) ->
+                out.line(style.place(style.column(value, width)) + "\t" + CommitLines.line(commit, style)));
+    }
+
+    private void addFields(TreeState state, Map<String, Commit> lines) {
         Descriptor type = state.get(path, 0).getDescriptorForType();
-        Map<String, Commit> byValue = new LinkedHashMap<>();
+        Map<String, Commit> fields = new LinkedHashMap<>();
         state.blame(path, false, false)
-                .forEach((field, commit) -> byValue.merge(
-                        FieldValues.valuePath(type, field),
+                .forEach((name, commit) -> fields.merge(
+                        FieldValues.valuePath(type, name),
                         commit,
                         BinaryOperator.maxBy(Comparator.comparing(Commit::time))));
-        Style style = out.style();
-        int width = byValue.keySet().stream().mapToInt(String::length).max().orElse(0);
-        byValue.forEach((value, commit) ->
-                out.line(style.place(style.column(value, width)) + "\t" + CommitLines.line(commit, style)));
+        List<LeafOrigin> all = isWhole ? List.of() : state.blame(path, FieldPath.NODE, false);
+        fields.forEach((name, commit) -> {
+            FieldPath place = FieldPath.parse(name);
+            List<LeafOrigin> leaves =
+                    all.stream().filter(leaf -> leaf.field().startsWith(place)).toList();
+            if (haveOneCommit(leaves)) {
+                lines.put(name, commit);
+            } else {
+                addParts(leaves, place.steps().size(), lines);
+            }
+        });
+    }
+
+    /** Adds a line for each greatest part of a value that one commit has set. The paths of the leaves share their first steps. */
+    private static void addParts(List<LeafOrigin> leaves, int shared, Map<String, Commit> lines) {
+        if (haveOneCommit(leaves)) {
+            FieldPath first = leaves.get(0).field();
+            FieldPath place =
+                    leaves.size() == 1 ? first : new FieldPath(first.steps().subList(0, shared));
+            lines.put(place.toString(), leaves.get(0).commit());
+            return;
+        }
+        leaves.stream()
+                .collect(Collectors.groupingBy(
+                        leaf -> leaf.field().steps().get(shared), LinkedHashMap::new, Collectors.toList()))
+                .forEach((step, part) -> addParts(part, shared + 1, lines));
+    }
+
+    private static boolean haveOneCommit(List<LeafOrigin> leaves) {
+        return leaves.stream()
+                .allMatch(
+                        leaf -> leaf.commit().id().equals(leaves.get(0).commit().id()));
     }
 }

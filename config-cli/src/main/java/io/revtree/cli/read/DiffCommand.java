@@ -3,8 +3,8 @@ package io.revtree.cli.read;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
-import io.revtree.json.ChangeLines;
 import io.revtree.service.request.DiffRequest;
+import io.revtree.value.ChangeLines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         description = {
             "Print the differences between two states, sorted by path.",
-            "A line with + or - is an added or removed node with its own fields. A line with ~ is a field with its old"
-                    + " and new value, where a default value may show as unset."
+            "A line with + or - is an added or removed node with its own fields. A line with ~ is a leaf with its old"
+                    + " and new value, where a default value may show as unset, or an element that was inserted, removed or moved."
         },
         footer = {"", "Examples:", "  revtree diff main~1", "  revtree diff before-upgrade main /devices/olt-01"})
 public final class DiffCommand extends ServiceCommand {
@@ -46,6 +46,9 @@ public final class DiffCommand extends ServiceCommand {
             description = "Print a JSON Patch (RFC 6902) that turns the export of FROM into that of TO.")
     private boolean jsonPatch;
 
+    @Option(names = "--whole", description = "Print a changed list, map, Struct or Any whole, instead of its leaves.")
+    private boolean isWhole;
+
     private boolean hasChanges;
 
     @Override
@@ -68,7 +71,7 @@ public final class DiffCommand extends ServiceCommand {
                 out.line(tree.service().jsonPatch(request));
                 return;
             }
-            ChangeLines lines = tree.json().changeLines(out);
+            ChangeLines lines = tree.changeLines(out, isWhole);
             tree.service().diff(request).changes().forEach(change -> {
                 hasChanges = true;
                 lines.print(change);

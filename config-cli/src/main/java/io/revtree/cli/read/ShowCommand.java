@@ -7,6 +7,7 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.FirstChanges;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code show} command, which prints one commit with its changes. */
@@ -24,6 +25,9 @@ public final class ShowCommand extends ServiceCommand {
             arity = "0..1",
             description = "The branch, tag or commit; by default the newest commit of --branch.")
     private String rev = "";
+
+    @Option(names = "--whole", description = "Print a changed list, map, Struct or Any whole, instead of its leaves.")
+    private boolean isWhole;
 
     @Override
     protected boolean isPaged() {
@@ -45,12 +49,12 @@ public final class ShowCommand extends ServiceCommand {
         }
     }
 
-    private static void printChanges(Commit commit, TreeConnection tree, Output out) {
+    private void printChanges(Commit commit, TreeConnection tree, Output out) {
         FirstChanges changes = tree.service().changes(commit, Integer.MAX_VALUE);
         if (changes == null) {
             out.line("-- the parent was pruned, so the changes are not known");
         } else {
-            changes.shown().forEach(tree.json().changeLines(out)::print);
+            changes.shown().forEach(tree.changeLines(out, isWhole)::print);
         }
     }
 }

@@ -72,8 +72,8 @@ public final class WatchCommand extends ServiceCommand {
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 TreeConnection tree = openToRead()) {
             Feed feed = tree.service().feed(tree.branch(), pattern);
-            EventLines lines = new EventLines(
-                    pattern, new TreeJson(tree.service().codec()), out, limit == null ? Long.MAX_VALUE : limit);
+            EventLines lines =
+                    new EventLines(pattern, new TreeJson(tree.service()), out, limit == null ? Long.MAX_VALUE : limit);
             try (PipeMonitor pipe = new PipeMonitor();
                     Registration registration = feed.watch(
                             start(feed, tree),

@@ -1,6 +1,6 @@
 package io.revtree.cli.terminal;
 
-import io.revtree.json.ChangeLines;
+import io.revtree.value.ChangeLines;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

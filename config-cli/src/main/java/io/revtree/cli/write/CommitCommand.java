@@ -119,7 +119,7 @@ public abstract class CommitCommand extends ServiceCommand {
                     e);
         } catch (UnexpectedChangeException e) {
             ConfigPreview now = e.preview();
-            now.changes().forEach(tree.json().changeLines(out)::print);
+            now.changes().forEach(tree.changeLines(out, false)::print);
             print(now.violations(), out);
             ExpectOption.tell(now.changeId(), terminal());
             throw e;
@@ -141,7 +141,7 @@ public abstract class CommitCommand extends ServiceCommand {
     private void printPreview(Outcome preview, TreeConnection tree, Output out) {
         // The id comes first, since a pager or a closed pipe may end the command before its last change.
         ExpectOption.tell(preview.changeId(), terminal());
-        preview.changes().shown().forEach(tree.json().changeLines(out)::print);
+        preview.changes().shown().forEach(tree.changeLines(out, false)::print);
         if (!preview.conflicts().isEmpty()) {
             throw new MergeConflictException(preview.conflicts());
         }

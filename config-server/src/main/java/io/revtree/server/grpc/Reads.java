@@ -7,12 +7,14 @@ import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.FoundNode;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.PageRequest;
 import io.revtree.TransactionId;
 import io.revtree.server.message.Fields;
+import io.revtree.server.message.LeafMessages;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Page;
@@ -142,13 +144,23 @@ final class Reads {
                 optional(request.getTo()),
                 optional(request.getPath()),
                 request.getMergeBase());
-        tree.diff(diff).changes().forEach(change -> out.accept(TreeMessages.change(change)));
+        tree.diff(diff)
+                .changes()
+                .forEach(change -> out.accept(
+                        request.getLeaves()
+                                ? LeafMessages.withLeaves(TreeMessages.change(change), tree.leaves(change))
+                                : TreeMessages.change(change)));
     }
 
     static BlameResponse blame(TreeService tree, BlameRequest request) {
+        TreeState state = tree.at(optional(request.getAt()));
+        String path = required("path", request.getPath());
+        if (request.hasField()) {
+            return LeafMessages.origins(
+                    state.blame(path, FieldPath.parse(request.getField()), request.getFirstParent()));
+        }
         BlameResponse.Builder response = BlameResponse.newBuilder();
-        tree.at(optional(request.getAt()))
-                .blame(required("path", request.getPath()), request.getFirstParent(), request.getCleared())
+        state.blame(path, request.getFirstParent(), request.getCleared())
                 .forEach((field, commit) -> response.putFields(field, TreeMessages.commit(commit)));
         return response.build();
     }

@@ -27,6 +27,6 @@ public record ValueForm(boolean isBinary, Set<String> knownSchemas) {
 
     /** Returns the writer for one answer or event. */
     public TreeJson json(TreeService tree) {
-        return isBinary ? new TreeJson(new BinaryValues(tree::schemaOf, knownSchemas)) : new TreeJson(tree.codec());
+        return isBinary ? new TreeJson(new BinaryValues(tree::schemaOf, knownSchemas)) : new TreeJson(tree);
     }
 }

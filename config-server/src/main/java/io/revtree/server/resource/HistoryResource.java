@@ -3,6 +3,8 @@ package io.revtree.server.resource;
 import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import io.revtree.FieldPath;
+import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.TransactionId;
@@ -13,6 +15,7 @@ import io.revtree.server.http.TreeUrl;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeState;
+import io.revtree.service.json.LeafJson;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.LogArguments;
@@ -150,9 +153,21 @@ public final class HistoryResource {
         String path = call.parameters().required("path");
         boolean isFirstParent = call.parameters().flag("first_parent");
         boolean hasCleared = call.parameters().flag("cleared");
+        String field = call.parameters().text("field");
+        boolean hasLeaves = call.parameters().flag("leaves");
         call.parameters().refuseOthers();
+        if (field != null) {
+            List<LeafOrigin> leaves = state.blame(path, FieldPath.parse(field), isFirstParent);
+            return Reply.object(out -> LeafJson.origins(out, leaves));
+        }
         SortedMap<String, Commit> fields = state.blame(path, isFirstParent, hasCleared);
-        return Reply.object(out -> TreeJson.commits(out.name("fields"), fields));
+        List<LeafOrigin> leaves = hasLeaves ? state.blame(path, FieldPath.NODE, isFirstParent) : null;
+        return Reply.object(out -> {
+            TreeJson.commits(out.name("fields"), fields);
+            if (leaves != null) {
+                LeafJson.origins(out, leaves);
+            }
+        });
     }
 
     /** Answers whether the commit of a transaction has landed. */

@@ -10,9 +10,9 @@ import io.revtree.ConfigChange;
 import io.revtree.Conflict;
 import io.revtree.Violation;
 import io.revtree.json.FieldValues;
-import io.revtree.json.JsonCodec;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.TreeService;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -40,14 +40,19 @@ public final class TreeJson {
 
     private final NodeWriter nodes;
 
-    /** Creates a writer for the messages that a codec knows. */
-    public TreeJson(JsonCodec codec) {
-        this((out, node) -> out.jsonValue(codec.line(node)));
+    /** The service that finds the leaves of changes; null if they are left out. */
+    private final @Nullable TreeService tree;
+
+    /** Creates a writer for the answers of a service. */
+    public TreeJson(TreeService tree) {
+        this.nodes = (out, node) -> out.jsonValue(tree.codec().line(node));
+        this.tree = tree;
     }
 
-    /** Creates a writer with another form of nodes, which is as thread-safe as that. */
+    /** Creates a writer with another form of nodes, which is as thread-safe as that. Its reader finds the leaves of changes itself. */
     public TreeJson(NodeWriter nodes) {
         this.nodes = nodes;
+        this.tree = null;
     }
 
     /** Writes a node. */
@@ -158,6 +163,9 @@ public final class TreeJson {
         member(out, "before", change.before());
         member(out, "after", change.after());
         texts(out, "fields", names == FieldNames.PROTO ? change.changedFieldPaths() : FieldValues.valuePaths(change));
+        if (tree != null && change.before() != null && change.after() != null) {
+            LeafJson.changes(out, tree.leaves(change));
+        }
     }
 
     /** Writes the member {@code conflicts}. */

@@ -6,7 +6,9 @@ import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.FieldPath;
 import io.revtree.FoundNode;
+import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
@@ -133,6 +135,11 @@ class SnapshotState implements TreeState {
     @Override
     public LogPage log(LogQuery query, int limit) {
         return snapshot.log(query, limit);
+    }
+
+    @Override
+    public List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent) {
+        return isFirstParent ? snapshot.firstParentBlame(path, field) : snapshot.blame(path, field);
     }
 
     @Override

@@ -1,15 +1,23 @@
-package io.revtree.json;
+package io.revtree.value;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
+import io.revtree.FieldValue;
+import io.revtree.LeafChange;
+import io.revtree.json.FieldValues;
+import io.revtree.json.JsonCodec;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Prints changes as lines: {@code +} for an added node, {@code -} for a removed one, {@code ~} for a changed field. */
+/** Prints changes as lines: {@code +} for an added node, {@code -} for a removed one, {@code ~} for a changed leaf. */
 public final class ChangeLines {
 
     private final JsonCodec json;
     private final FieldValues values;
+    private final @Nullable Function<ConfigChange, List<LeafChange>> leaves;
     private final Highlighter highlighter;
     private final Consumer<String> out;
 
@@ -39,10 +47,16 @@ public final class ChangeLines {
      * Creates a printer.
      *
      * @param json knows the schema of the tree
+     * @param leaves returns the leaves of a change; null to print each changed list, map, Struct and Any whole
      * @param highlighter marks parts of the lines
      * @param out gets each line
      */
-    public ChangeLines(JsonCodec json, Highlighter highlighter, Consumer<String> out) {
+    public ChangeLines(
+            JsonCodec json,
+            @Nullable Function<ConfigChange, List<LeafChange>> leaves,
+            Highlighter highlighter,
+            Consumer<String> out) {
+        this.leaves = leaves;
         this.json = json;
         this.values = new FieldValues(json);
         this.highlighter = highlighter;
@@ -51,6 +65,11 @@ public final class ChangeLines {
 
     /** Prints the lines of a change: one for an added or removed node, otherwise one for each changed value. */
     public void print(ConfigChange change) {
+        List<LeafChange> found = leaves == null ? List.of() : leaves.apply(change);
+        if (!found.isEmpty()) {
+            found.forEach(this::printLeaf);
+            return;
+        }
         switch (change.kind()) {
             case ADD -> out.accept(highlighter.added("+ " + change.path() + " " + line(change.after())));
             case REMOVE -> out.accept(highlighter.removed("- " + change.path() + " " + line(change.before())));
@@ -60,6 +79,30 @@ public final class ChangeLines {
             }
             case UPDATE -> FieldValues.valuePaths(change).forEach(field -> printField(change, " " + field, field));
         }
+    }
+
+    private void printLeaf(LeafChange leaf) {
+        String field = leaf.field().toString();
+        out.accept(highlighter.place("~ " + leaf.path() + (field.isEmpty() ? "" : " " + field)) + ": "
+                + description(leaf));
+    }
+
+    private String description(LeafChange leaf) {
+        FieldValue subject = leaf.subject();
+        if (leaf.kind() == LeafChange.Kind.REENCODED) {
+            return "same value, other encoding";
+        }
+        if (leaf.kind() == LeafChange.Kind.MOVED) {
+            return "moved from position "
+                    + Objects.requireNonNull(leaf.before()).position() + " to " + subject.position();
+        }
+        if (leaf.kind() != LeafChange.Kind.CHANGED && subject.position() >= 0) {
+            return leaf.kind() == LeafChange.Kind.ADDED
+                    ? highlighter.added("inserted " + subject)
+                    : highlighter.removed("removed " + subject);
+        }
+        return highlighter.removed(Objects.toString(leaf.before(), "unset")) + " -> "
+                + highlighter.added(Objects.toString(leaf.after(), "unset"));
     }
 
     private void printField(ConfigChange change, String shown, String field) {
