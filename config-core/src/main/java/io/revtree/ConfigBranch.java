@@ -294,9 +294,13 @@ public class ConfigBranch extends TreeEditor {
      * Replaces the schema that is stored with this branch by the schema of this root, as a commit of its own. Without
      * this call, the next commit stores it if it has more than the stored one; names alone do not replace a schema.
      *
+     * <p>Only this call changes {@link Schema.Builder#deepMerge deep merges} and merge keys. Those that the new schema
+     * does not state stay as they are.
+     *
      * @param message the message of the commit, at most 64 KiB of UTF-8
      * @return the new commit, or the head if the schema is stored already
-     * @throws SchemaMismatchException if the new schema contradicts the stored one or lacks something that it has
+     * @throws SchemaMismatchException if the new schema contradicts the stored one, lacks something that it has, or needs
+     *     a newer format version than the tree has
      */
     public Commit upgradeSchema(String message) {
         return prepareUpgradeSchema(message).submit().commit();

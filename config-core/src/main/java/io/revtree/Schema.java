@@ -11,6 +11,7 @@ import io.revtree.value.LeafDiff;
 import io.revtree.value.NestedValue;
 import io.revtree.value.ValueTypes;
 import io.revtree.wire.FieldRole;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,8 +184,28 @@ public final class Schema {
     }
 
     /**
+     * Returns whether deep merges are on. The schema of a {@link ConfigSnapshot#schema snapshot} tells how the tree
+     * merges; that of a program may differ.
+     *
+     * @return true if lists of messages merge by element, and an Any merges like a sub-message
+     */
+    public boolean isDeepMerge() {
+        return tree.isDeepMerge();
+    }
+
+    /**
+     * Returns the fields by which deep merges align the elements of lists.
+     *
+     * @return the name of each key by the full name of its list, sorted
+     */
+    public Map<String, String> mergeKeys() {
+        return Collections.unmodifiableMap(tree.mergeKeys());
+    }
+
+    /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
+     * Deep merges and merge keys change only where the other version states them.
      *
      * @param newer the other version
      * @return the lines; empty if nothing changes

@@ -162,6 +162,42 @@ class EarlierProgramTest {
         assertSound(other);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itCommitsNothingOnABranchWithDeepMergesAndDestroysNothing(boolean hasOwnSchema) {
+        create(1).close();
+        Object old = hasOwnSchema ? loadEarlierWithOwnSchema() : loadEarlier();
+        ConfigRoot.upgrade(store);
+        Schema deep = Schema.builder(Sample.base()).deepMerge().build();
+
+        try (ConfigRoot root = ConfigRoot.builder(store, deep).load()) {
+            root.branch("plain", "main");
+            root.upgradeSchema("deep merges");
+            Sample.set(root, "1", "deep");
+            Commit head = root.head().commit();
+
+            assertThatThrownBy(() -> earlier.call(old, "remove", "/adapters/0")).hasMessageContaining("bytes too many");
+            Object plain = earlier.call(old, "branch", "plain");
+            earlier.call(plain, "remove", "/adapters/2");
+            assertThatThrownBy(() -> earlier.call(plain, "merge", "main")).hasMessageContaining("bytes too many");
+            pruneAndCollectEarlier(old, Duration.ZERO);
+            earlier.call(old, "close");
+
+            root.refresh();
+            assertThat(root.head().commit().id()).isEqualTo(head.id());
+        }
+        assertSound(store);
+        try (ConfigRoot root = ConfigRoot.load(store)) {
+            assertThat(root.head().schema().isDeepMerge()).isTrue();
+        }
+    }
+
+    private Object loadEarlierWithOwnSchema() {
+        Object stored = earlier.call(earlier.call(loadEarlier(), "head"), "schema");
+        Object own = earlier.callStatic("Schema", "of", earlier.call(stored, "root"));
+        return earlier.call(earlier.callStatic("ConfigRoot", "builder", store, own), "load");
+    }
+
     @Test
     void itsRepairSetsTheVersionBackAndAnUpgradeMendsThat() {
         create(1).close();

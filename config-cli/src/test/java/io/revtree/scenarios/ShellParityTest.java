@@ -70,8 +70,15 @@ class ShellParityTest {
             Set.of("--store", "--server", "--token-file", "--author", "--help", "--stacktrace");
 
     /** The options with which {@code schema} needs the store itself. */
-    private static final Set<String> UPGRADE_OPTIONS =
-            Set.of("--schema", "--include", "--child", "--dry-run", "--expect");
+    private static final Set<String> UPGRADE_OPTIONS = Set.of(
+            "--schema",
+            "--include",
+            "--child",
+            "--deep-merge",
+            "--no-deep-merge",
+            "--merge-key",
+            "--dry-run",
+            "--expect");
 
     /** The options that many commands have from one place, so that a line with any of these commands covers them. */
     private static final Set<String> SHARED_OPTIONS = Set.of("--color", "--branch", "--message");

@@ -92,7 +92,9 @@ public final class BranchMerge implements CommitAttempt {
         if (bases.get(0).id().equals(from.id())) {
             return new BranchUpdate.Change(head.tree());
         }
-        BlobId schema = repository.schemas().merged(bases.get(0).schema(), ours.schema(), from.schema());
+        BlobId schema = repository
+                .schemas()
+                .merged(bases.stream().map(CommitObject::schema).toList(), ours.schema(), from.schema());
         Tree ourTree = into.treeOf(head, repository.context(schema));
         List<Tree> baseTrees =
                 bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();

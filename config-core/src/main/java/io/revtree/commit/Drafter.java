@@ -109,6 +109,7 @@ final class Drafter {
     private Settled settle(BranchHead base, BranchUpdate update) {
         CommitObject parent = base.commit();
         if (update instanceof BranchUpdate.FastForward forward) {
+            repository.checkFormatForNew(forward.to().schema());
             return new Settled(
                     forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()));
         }
@@ -126,6 +127,9 @@ final class Drafter {
                 return new Settled(base.tree(), upgraded, false);
             }
             schema = repository.schemas().next(upgraded);
+        }
+        if (!schema.equals(parent.schema())) {
+            repository.checkFormatForNew(schema);
         }
         return new Settled(
                 schema.equals(parent.schema())

@@ -74,6 +74,7 @@ final class HeadReader {
         }
         CommitObject commit = repository.commits().read(head.commit());
         repository.schemas().next(commit.schema()); // refuses a branch whose schema contradicts the program's
+        repository.checkFormatForStored(commit.schema());
         return new BranchHead(value, head, commit, repository.load(commit), SkipChain.of(commit));
     }
 }

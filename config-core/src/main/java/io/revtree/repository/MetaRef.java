@@ -65,10 +65,25 @@ public final class MetaRef {
         }
         byte[] now = value();
         if (StoreMeta.parse(now).formatVersion() == StoreMeta.VERSION_FIRST) {
-            throw new UnreadableTreeException("the tree has format version 1, but side branches of version 2; a repair"
-                    + " by an older release may have set the version back. Run revtree upgrade to mend it");
+            throw setBack("side branches");
         }
         return now;
+    }
+
+    /**
+     * Checks that the format version was not set back below that of a stored schema with required features.
+     *
+     * @throws UnreadableTreeException if the tree has version 1
+     */
+    public void checkForRequiredFeatures() {
+        if (formatVersion() == StoreMeta.VERSION_FIRST) {
+            throw setBack("a schema");
+        }
+    }
+
+    private static UnreadableTreeException setBack(String found) {
+        return new UnreadableTreeException("the tree has format version 1, but " + found + " of version 2; a repair"
+                + " by an older release may have set the version back. Run revtree upgrade to mend it");
     }
 
     private byte[] value() {

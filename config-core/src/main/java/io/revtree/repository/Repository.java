@@ -5,6 +5,7 @@ import io.revtree.DeletedBranch;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.gate.Checks;
 import io.revtree.gate.Gate;
 import io.revtree.history.CommitObject;
@@ -134,6 +135,36 @@ public final class Repository {
             formatVersion = StoreMeta.VERSION_NEWEST;
         }
         return formatVersion;
+    }
+
+    /**
+     * Checks that a commit may link a schema that its parent does not link.
+     *
+     * @throws SchemaMismatchException if the schema needs format version 2, and the tree has version 1
+     */
+    public void checkFormatForNew(BlobId schema) {
+        if (needsUpgrade(schema)) {
+            throw new SchemaMismatchException(
+                    "a schema with " + String.join(", ", schemas.read(schema).required())
+                            + " needs format version 2, and the tree has version 1; run revtree upgrade first");
+        }
+    }
+
+    /**
+     * Checks that the format version allows a schema that a head links.
+     *
+     * @throws io.revtree.UnreadableTreeException if the version was set back
+     */
+    public void checkFormatForStored(BlobId schema) {
+        if (needsUpgrade(schema)) {
+            new MetaRef(store).checkForRequiredFeatures();
+        }
+    }
+
+    private boolean needsUpgrade(BlobId schema) {
+        return formatVersion == StoreMeta.VERSION_FIRST
+                && !schemas.read(schema).required().isEmpty()
+                && reloadFormatVersion() == StoreMeta.VERSION_FIRST;
     }
 
     /**

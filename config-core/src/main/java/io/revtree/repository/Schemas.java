@@ -7,18 +7,23 @@ import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
 import io.revtree.schema.NodeType;
+import io.revtree.schema.SchemaBody;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. So a program
  * with an older schema never replaces a newer one, and programs whose schemas differ only in names do not keep
- * replacing each other's. A program that was opened by the stored schema brings none to its commits. Thread-safe.
+ * replacing each other's. A program that was opened by the stored schema brings none to its commits.
+ *
+ * <p>The owner's options, such as deep merges, stay as the head has them, unless the commit is an upgrade of the schema
+ * or a merge. Thread-safe.
  */
 public final class Schemas {
 
@@ -29,7 +34,7 @@ public final class Schemas {
     private final SchemaCache cache;
     private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
 
-    /** Schemas that have the types for an Any of two others. They may not be in the store yet. */
+    /** Schemas that were combined from two others. They may not be in the store yet. */
     private final ConcurrentMap<BlobId, StoredObject> combined = new ConcurrentHashMap<>();
 
     /**
@@ -54,7 +59,16 @@ public final class Schemas {
 
     /** Decodes a schema from its object. */
     public static TreeSchema decode(StoredObject object) {
-        return TreeSchema.ofStored(Arrays.copyOfRange(object.body(), object.bodyFrom(), object.bodyTo()));
+        return TreeSchema.ofStored(body(object));
+    }
+
+    /** Returns whether the object of a schema names required features, without compiling the schema. */
+    static boolean needsVersionTwo(StoredObject object) {
+        return !SchemaBody.parse(body(object)).required().isEmpty();
+    }
+
+    private static byte[] body(StoredObject object) {
+        return Arrays.copyOfRange(object.body(), object.bodyFrom(), object.bodyTo());
     }
 
     /**
@@ -99,19 +113,18 @@ public final class Schemas {
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
         if (!program.replaces(theirs)) {
-            return combine(theirs, head, program);
+            return idOf(theirs.withAnyTypesOf(program).withOptionsOf(theirs), theirs, head);
         }
         program.checkKeepsNumbersOf(theirs);
-        return combine(program, stored.id(), theirs);
+        return idOf(program.withAnyTypesOf(theirs).withOptionsOf(theirs), program, stored.id());
     }
 
-    /** Returns a schema that also has the types for an Any of another one. */
-    private BlobId combine(TreeSchema schema, BlobId id, TreeSchema other) {
-        TreeSchema both = schema.withAnyTypesOf(other);
-        if (both == schema) {
+    /** Returns the id of a schema that was made from another one, whose id is known. */
+    private BlobId idOf(TreeSchema made, TreeSchema from, BlobId id) {
+        if (made == from) {
             return id;
         }
-        StoredObject object = encode(both);
+        StoredObject object = encode(made);
         combined.put(object.id(), object);
         return object.id();
     }
@@ -128,7 +141,7 @@ public final class Schemas {
         }
         TreeSchema theirs = read(head);
         program.checkReplaces(theirs);
-        return combine(program, stored.id(), theirs);
+        return idOf(program.upgrading(theirs), program, stored.id());
     }
 
     /**
@@ -147,10 +160,11 @@ public final class Schemas {
      * Returns the schema that a merge links if its parents link these two: one that has everything that both have,
      * and the changes that each has made since the merge base.
      *
-     * @param base the schema of the merge base
-     * @throws SchemaMismatchException if neither the program's schema nor one of the two has
+     * @param bases the schemas of the merge bases, the newest first
+     * @throws SchemaMismatchException if neither the program's schema nor one of the two has, or if the two changed
+     *     one of the owner's options differently
      */
-    public BlobId merged(BlobId base, BlobId ours, BlobId theirs) {
+    public BlobId merged(List<BlobId> bases, BlobId ours, BlobId theirs) {
         boolean needsProgram = isOwn || !isOrdered(ours, theirs);
         BlobId one = needsProgram ? withProgram(ours) : ours;
         BlobId other = needsProgram ? withProgram(theirs) : theirs;
@@ -167,15 +181,18 @@ public final class Schemas {
         boolean canBeMine = mine.extendsOrEquals(their);
         boolean canBeTheirs = their.extendsOrEquals(mine);
         if (canBeMine || canBeTheirs) {
+            BlobId base = bases.get(0);
+            UnaryOperator<TreeSchema> withOptions = types ->
+                    types.withMergedOptions(bases.stream().map(this::read).toList(), read(ours), read(theirs));
             String mineMisses = canBeMine ? mine.misses(read(theirs), read(base)) : null;
             String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
             if ("".equals(theirsMisses) && (their.replaces(mine) || !"".equals(mineMisses))) {
                 their.checkKeepsNumbersOf(mine);
-                return combine(their, other, mine);
+                return idOf(withOptions.apply(their.withAnyTypesOf(mine)), their, other);
             }
             if ("".equals(mineMisses)) {
                 mine.checkKeepsNumbersOf(their);
-                return combine(mine, one, their);
+                return idOf(withOptions.apply(mine.withAnyTypesOf(their)), mine, one);
             }
             throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
                     + (canBeMine ? "theirs: " + mineMisses : "ours: " + theirsMisses)
@@ -213,7 +230,11 @@ public final class Schemas {
         }
         return cache.get(id, () -> {
             StoredObject known = combined.get(id);
-            return decode(known != null ? known : reader.read(id, ObjectKind.SCHEMA));
+            TreeSchema schema = decode(known != null ? known : reader.read(id, ObjectKind.SCHEMA));
+            if (isOwn) {
+                schema.rememberNamesOf(program);
+            }
+            return schema;
         });
     }
 

@@ -9,6 +9,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.history.HistoryCuts;
 import io.revtree.history.HistoryCutsSource;
+import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
@@ -38,7 +39,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,20 +137,21 @@ public final class TreeCopier {
         } else {
             repeat(unfinished);
         }
-        boolean hasSideBranches = copyAll(source);
-        // A tree that is upgraded during its copy may have side branches in it.
-        place(StoreMeta.REF, hasSideBranches ? StoreMeta.withFormatVersion(meta, StoreMeta.VERSION_NEWEST) : meta);
+        boolean needsVersionTwo = copyAll(source);
+        // A tree that is upgraded during its copy may have side branches or schemas of version 2 in it.
+        place(StoreMeta.REF, needsVersionTwo ? StoreMeta.withFormatVersion(meta, StoreMeta.VERSION_NEWEST) : meta);
         names.delete(REF);
         return new CopyProgress(written, found, bytes);
     }
 
-    /** Copies all objects, and all refs but {@code meta}; returns whether there are side branches among them. */
+    /** Copies all objects, and all refs but {@code meta}; returns whether any of them needs format version 2. */
     private boolean copyAll(StoreMeta source) {
         RefSnapshot refs = RefSnapshot.settled(from);
         byte[] shallow = refs.value(HistoryCutsRef.REF);
         Map<String, HeadRef> heads = new TreeMap<>(refs.sideHeads());
         heads.values().removeIf(HeadRef::isPending);
         heads.putAll(refs.heads());
+        boolean hasNewerSchema;
         try {
             BlobId object = HistoryCutsRef.object(shallow);
             cuts = new HistoryCutsRef(from, new ObjectReader(from, 0)).of(shallow);
@@ -166,7 +167,8 @@ public final class TreeCopier {
             if (refs.heads().isEmpty()) {
                 roots.add(source.firstCommit());
             }
-            copyHistory(roots);
+            Set<BlobId> schemas = copyHistory(roots);
+            hasNewerSchema = source.formatVersion() == StoreMeta.VERSION_FIRST && anyNeedsVersionTwo(schemas);
             if (object != null) {
                 copy(object);
             }
@@ -179,6 +181,9 @@ public final class TreeCopier {
             throw e;
         }
         write();
+        if (hasNewerSchema) {
+            new MetaRef(from).checkForRequiredFeatures();
+        }
         removeSideRefs();
         // There has been no collection in the target yet, so its epochs start from 0.
         heads.forEach((ref, head) -> place(ref, head.inEpoch(0).value()));
@@ -186,7 +191,12 @@ public final class TreeCopier {
         if (HistoryCutsRef.object(shallow) != null) {
             place(HistoryCutsRef.REF, HistoryCutsRef.inEpoch(shallow, 0));
         }
-        return heads.keySet().stream().anyMatch(SideRefs::isSideHead);
+        return hasNewerSchema || heads.keySet().stream().anyMatch(SideRefs::isSideHead);
+    }
+
+    private boolean anyNeedsVersionTwo(Set<BlobId> schemas) {
+        ObjectReader reader = new ObjectReader(from, 0);
+        return schemas.stream().anyMatch(id -> Schemas.needsVersionTwo(reader.read(id, ObjectKind.SCHEMA)));
     }
 
     /** Copies the objects of a derived side branch; returns null if it does not exist, or cannot be read. */
@@ -271,12 +281,15 @@ public final class TreeCopier {
         write();
     }
 
-    /** Copies commits with all their kept ancestors. */
-    private void copyHistory(Set<BlobId> roots) {
+    /** Copies commits with all their kept ancestors; returns the schemas that they link. */
+    private Set<BlobId> copyHistory(Set<BlobId> roots) {
         Commits history = new Commits(from, new ObjectReader(from, 0), HistoryCutsSource.fixed(cuts));
-        List<BlobId> commits = history.all(history.readAll(roots))
-                .map(CommitObject::id)
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<BlobId> commits = new ArrayList<>();
+        Set<BlobId> schemas = new HashSet<>();
+        history.all(history.readAll(roots)).forEachOrdered(commit -> {
+            commits.add(commit.id());
+            schemas.add(commit.schema());
+        });
         Collections.reverse(commits);
         for (int at = 0; at < commits.size(); at += COMMITS_AT_ONCE) {
             List<BlobId> some = commits.subList(at, Math.min(commits.size(), at + COMMITS_AT_ONCE));
@@ -284,6 +297,7 @@ public final class TreeCopier {
             some.forEach(this::copy);
             ahead.clear();
         }
+        return schemas;
     }
 
     /** Reads what the target lacks of these objects and of those below them, breadth first, as far as memory allows. */

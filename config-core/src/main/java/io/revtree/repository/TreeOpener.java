@@ -3,6 +3,7 @@ package io.revtree.repository;
 import com.google.protobuf.Message;
 import io.revtree.ContentionException;
 import io.revtree.NoTreeException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
 import io.revtree.gate.Candidate;
@@ -168,6 +169,12 @@ public final class TreeOpener {
     private @Nullable StoreMeta tryCreate(TreeSchema schema, Message initial) {
         if (store.readRef(TreeCopier.REF) != null) {
             throw new TreeExistsException("the store holds part of a tree, from an unfinished copy; copy again");
+        }
+        if (settings.formatVersion() == StoreMeta.VERSION_FIRST
+                && !schema.required().isEmpty()) {
+            throw new SchemaMismatchException(
+                    "a schema with " + String.join(", ", schema.required())
+                            + " needs format version 2; create the tree with that version, or change its schema after revtree upgrade");
         }
         ObjectBatch batch = new ObjectBatch(settings.compress());
         StoredObject schemaObject = Schemas.encode(schema);

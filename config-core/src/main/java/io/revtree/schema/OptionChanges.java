@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -56,6 +57,9 @@ final class OptionChanges {
             Message plain = options.getParserForType().parsePartialFrom(options.toByteString());
             UnknownFieldSet.Builder custom = plain.getUnknownFields().toBuilder();
             OWN_OPTIONS.forEach(custom::clearField);
+            Arrays.stream(OwnerOption.values())
+                    .filter(option -> OwnerAnnotations.standsIn(option, plain))
+                    .forEach(option -> custom.clearField(option.number));
             return TextFormat.printer()
                     .emittingSingleLine(true)
                     .printToString(plain.toBuilder().setUnknownFields(custom.build()))

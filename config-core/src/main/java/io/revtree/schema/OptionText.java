@@ -142,6 +142,15 @@ final class OptionText {
             texts.add(known);
             return;
         }
+        for (OwnerOption option : OwnerOption.values()) {
+            String value =
+                    option.number == number && OwnerAnnotations.standsIn(option, options) ? option.decode(field) : null;
+            if (value != null) {
+                imports.add("revtree/rules.proto");
+                texts.add("(revtree.%s) = %s".formatted(option.protoName(), option.isSwitch ? value : quoted(value)));
+                return;
+            }
+        }
         String extendee = options.getDescriptorForType().getName();
         List<String> values = new ArrayList<>();
         field.getVarintList().forEach(value -> values.add("uint64 " + Long.toUnsignedString(value)));

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
@@ -77,12 +75,20 @@ public final class OwnerOptions {
     }
 
     /** Returns the names of the set options that every writer must know, sorted. */
-    SortedSet<String> required() {
+    List<String> required() {
         return set().values.keySet().stream()
                 .map(Place::option)
                 .filter(option -> option.isRequired)
                 .map(OwnerOption::protoName)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns these options without those that every writer must know, except for the named ones. */
+    OwnerOptions requiringOnly(List<String> names) {
+        return filter((place, value) ->
+                !place.option().isRequired || names.contains(place.option().protoName()));
     }
 
     /** Returns these options without those that are off. */
@@ -97,7 +103,7 @@ public final class OwnerOptions {
         return both;
     }
 
-    OwnerOptions filter(BiPredicate<Place, String> isKept) {
+    private OwnerOptions filter(BiPredicate<Place, String> isKept) {
         OwnerOptions kept = new OwnerOptions(values);
         kept.values.entrySet().removeIf(entry -> !isKept.test(entry.getKey(), entry.getValue()));
         return kept;

@@ -41,9 +41,14 @@ final class SchemaChanges {
         after = SchemaFiles.messages(newer.files());
     }
 
-    /** Returns a line for each change: {@code +} for an addition, {@code -} for a removal and {@code ~} for the rest. */
-    static List<String> between(TreeSchema older, TreeSchema newer) {
+    /**
+     * Returns a line for each change: {@code +} for an addition, {@code -} for a removal and {@code ~} for the rest.
+     *
+     * @param ownerOptions the lines for the owner's options, which come first
+     */
+    static List<String> between(TreeSchema older, TreeSchema newer, List<String> ownerOptions) {
         SchemaChanges changes = new SchemaChanges(older, newer);
+        changes.lines.addAll(ownerOptions);
         changes.messages(older.root().descriptor(), newer.root().descriptor());
         Map<String, Descriptor> types = newer.messageTypes();
         older.messageTypes().forEach((name, type) -> {
@@ -60,12 +65,14 @@ final class SchemaChanges {
 
     /**
      * Returns the changes from a base to one side that another side has not made too. Added fields count by name and
-     * number. Files and types for an Any do not count, since a merge keeps those of both sides.
+     * number. Files and types for an Any do not count, since a merge keeps those of both sides. Nor do the
+     * owner's options, which it takes one by one.
      */
     static List<String> missed(TreeSchema base, TreeSchema side, TreeSchema other) {
-        Set<String> made =
-                between(base, other).stream().map(SchemaChanges::essence).collect(Collectors.toSet());
-        return between(base, side).stream()
+        Set<String> made = between(base, other, List.of()).stream()
+                .map(SchemaChanges::essence)
+                .collect(Collectors.toSet());
+        return between(base, side, List.of()).stream()
                 .filter(line -> !line.matches("(?s)(. file|[+-] message) .*") && !made.contains(essence(line)))
                 .toList();
     }

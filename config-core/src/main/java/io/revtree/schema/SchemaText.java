@@ -5,6 +5,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.InvalidSchemaException;
 import io.revtree.options.MergeOuterClass;
 import io.revtree.options.Options;
+import io.revtree.options.RulesProto;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +27,9 @@ public final class SchemaText {
             "google/protobuf/java_features.proto");
 
     private static final List<FileDescriptorProto> ANNOTATION_FILES = List.of(
-            Options.getDescriptor().toProto(), MergeOuterClass.getDescriptor().toProto());
+            Options.getDescriptor().toProto(),
+            MergeOuterClass.getDescriptor().toProto(),
+            RulesProto.getDescriptor().toProto());
 
     private final List<String> stored;
     private final Map<String, FileDescriptorProto> files = new LinkedHashMap<>();

@@ -10,8 +10,6 @@ import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
 import io.revtree.SchemaMismatchException;
-import io.revtree.wire.ByteReader;
-import io.revtree.wire.ByteWriter;
 import io.revtree.wire.Canonical;
 import io.revtree.wire.FieldRole;
 import io.revtree.wire.MessageShape;
@@ -25,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The compiled schema of a tree, with the form in which it is stored. Immutable. */
@@ -54,19 +54,21 @@ public final class TreeSchema {
         this.types = types;
         this.options = options;
         this.isDeepMerge = !options.of(OwnerOption.DEEP_MERGE).isEmpty();
-        options.of(OwnerOption.MERGE_KEY).forEach((name, key) -> {
-            FieldDescriptor list = Objects.requireNonNull(types.field(name));
+        addMergeKeys(options, types);
+        byte[] files =
+                canonical(anyTypes.addTo(imported, root.descriptor().getFile().getName()));
+        this.storedBody = new SchemaBody(root.fullName(), files, options.required()).encode();
+    }
+
+    private void addMergeKeys(OwnerOptions keys, SchemaTypes named) {
+        keys.of(OwnerOption.MERGE_KEY).forEach((name, key) -> {
+            FieldDescriptor list = Objects.requireNonNull(named.field(name));
             mergeKeys
                     .computeIfAbsent(list.getContainingType().getFullName(), absent -> new HashMap<>())
-                    .put(
+                    .putIfAbsent(
                             list.getNumber(),
                             list.getMessageType().findFieldByName(key).getNumber());
         });
-        ByteWriter body = new ByteWriter();
-        body.string(root.fullName());
-        body.bytes(
-                canonical(anyTypes.addTo(imported, root.descriptor().getFile().getName())));
-        this.storedBody = body.toByteArray();
     }
 
     /**
@@ -114,6 +116,16 @@ public final class TreeSchema {
      * @param further files whose messages an Any can hold, with their imports
      */
     public static TreeSchema compile(Message prototype, Declarations declarations, FileDescriptorSet further) {
+        return compile(
+                prototype, declarations, further, (annotated, types) -> annotated.overlaidBy(declarations.options()));
+    }
+
+    /** @param options makes the options of the schema from those that the files state */
+    private static TreeSchema compile(
+            Message prototype,
+            Declarations declarations,
+            FileDescriptorSet further,
+            BiFunction<OwnerOptions, SchemaTypes, OwnerOptions> options) {
         ModuleExports.check(prototype);
         List<String> undeclarable = new ArrayList<>();
         Descriptor type = prototype.getDescriptorForType();
@@ -123,7 +135,7 @@ public final class TreeSchema {
         AnyTypes anyTypes = AnyTypes.of(type.getFile(), files, further);
         root.allowInAny(anyTypes.byName());
         return of(root, files, anyTypes, (annotated, types) -> {
-            OwnerOptions stated = annotated.overlaidBy(declarations.options());
+            OwnerOptions stated = options.apply(annotated, types);
             stated.check(types, problems);
             SchemaProblems.refuse(problems);
             return stated;
@@ -143,16 +155,30 @@ public final class TreeSchema {
      * Compiles the schema from a stored body, which {@link #storedBody} returned. Reads return DynamicMessages.
      *
      * @throws CorruptObjectException for other bytes
+     * @throws io.revtree.UnreadableTreeException if it requires a feature of a later release
      */
-    public static TreeSchema ofStored(byte[] body) {
-        ByteReader reader = new ByteReader(body);
-        String root = reader.string();
-        byte[] files = reader.bytes();
-        reader.expectEnd();
+    public static TreeSchema ofStored(byte[] bytes) {
+        SchemaBody body = SchemaBody.parse(bytes);
+        body.checkKnown();
+        TreeSchema schema = ofStored(body);
+        if (!schema.required().equals(body.required())) {
+            throw new CorruptObjectException("the stored schema of root %s requires %s, but does not use it"
+                    .formatted(body.root(), String.join(", ", body.required())));
+        }
+        return schema;
+    }
+
+    private static TreeSchema ofStored(SchemaBody body) {
+        String root = body.root();
         try {
-            FileDescriptorSet stored = FileDescriptorSet.parseFrom(files);
+            FileDescriptorSet stored = FileDescriptorSet.parseFrom(body.files());
             Descriptor type = find(AnyTypes.removeFrom(stored), root);
-            return compile(DynamicMessage.getDefaultInstance(type), Declarations.NONE, AnyTypes.storedIn(stored));
+            // A release that did not know these annotations has stored them unchecked, and without switching them on.
+            return compile(
+                    DynamicMessage.getDefaultInstance(type),
+                    Declarations.NONE,
+                    AnyTypes.storedIn(stored),
+                    (annotated, types) -> annotated.set().fitting(types).requiringOnly(body.required()));
         } catch (InvalidProtocolBufferException | InvalidSchemaException e) {
             throw new CorruptObjectException("the stored schema of root %s cannot be read".formatted(root), e);
         } catch (RuntimeException e) {
@@ -184,6 +210,21 @@ public final class TreeSchema {
                 ? null
                 : list.getMessageType().findFieldByNumber(number);
         return key == null ? null : key.getName();
+    }
+
+    /** Returns the merge keys by the full names of their lists. */
+    public SortedMap<String, String> mergeKeys() {
+        return options.of(OwnerOption.MERGE_KEY);
+    }
+
+    /** Makes {@link #mergeKey} answer for a program whose messages have other names, before anyone else sees this schema. */
+    public void rememberNamesOf(TreeSchema program) {
+        addMergeKeys(options.carried(types, program.types), program.types);
+    }
+
+    /** Returns the names of the features that every program must know; any of them needs format version 2. */
+    public List<String> required() {
+        return options.required();
     }
 
     /**
@@ -275,7 +316,9 @@ public final class TreeSchema {
 
     /** Returns what a newer version adds, renames and removes in a tree with this schema, one line each. */
     public List<String> changesTo(TreeSchema newer) {
-        return SchemaChanges.between(this, newer.withAnyTypesOf(this));
+        TreeSchema upgraded = newer.upgrading(this);
+        OwnerOptions before = options.carried(types, upgraded.types);
+        return SchemaChanges.between(this, upgraded, before.changesTo(upgraded.options, upgraded.types));
     }
 
     /** Returns the first changes from a base to another schema that this one has not made too; empty for none. */
@@ -291,6 +334,43 @@ public final class TreeSchema {
     /** Returns whether a type is one of this very schema, and not only named like one. */
     public boolean declares(Descriptor type) {
         return messageTypes().get(type.getFullName()) == type;
+    }
+
+    /**
+     * Returns the schema that an explicit change from an older one to this one stores. It keeps the older one's types for
+     * an Any, and the owner's options that this one does not state.
+     */
+    public TreeSchema upgrading(TreeSchema older) {
+        TreeSchema both = withAnyTypesOf(older);
+        return both.with(older.options.carried(older.types, both.types).overlaidBy(both.options));
+    }
+
+    /**
+     * Returns this schema with the owner's options as a stored one has them. Only fields that the stored one lacks keep
+     * their own.
+     */
+    public TreeSchema withOptionsOf(TreeSchema stored) {
+        return stored == this
+                ? this
+                : with(options.newTo(types, stored.types).overlaidBy(stored.options.carried(stored.types, types)));
+    }
+
+    /**
+     * Returns this schema with each of the owner's options from the side of a merge that changed it. Only fields that
+     * both sides lack keep their own.
+     *
+     * @throws SchemaMismatchException if both sides changed an option differently
+     */
+    public TreeSchema withMergedOptions(List<TreeSchema> bases, TreeSchema ours, TreeSchema theirs) {
+        Function<TreeSchema, OwnerOptions> carried = side -> side.options.carried(side.types, types);
+        OwnerOptions merged =
+                OwnerOptions.merge(bases.stream().map(carried).toList(), carried.apply(ours), carried.apply(theirs));
+        return with(options.newTo(types, ours.types).newTo(types, theirs.types).overlaidBy(merged));
+    }
+
+    /** Returns this schema with other options; this one if the same are set. */
+    private TreeSchema with(OwnerOptions wanted) {
+        return wanted.set().equals(options.set()) ? this : of(root, imported, anyTypes, (annotated, same) -> wanted);
     }
 
     /** Returns this schema with the types for an Any that only the other one has; this one if there are none. */
@@ -323,14 +403,10 @@ public final class TreeSchema {
 
     /** Returns whether the body of a stored schema is encoded canonically. Earlier releases also kept more files. */
     public static boolean isCanonical(byte[] body) {
-        ByteReader reader = new ByteReader(body);
-        String root = reader.string();
-        byte[] files = reader.bytes();
+        SchemaBody parts = SchemaBody.parse(body);
         try {
-            ByteWriter again = new ByteWriter();
-            again.string(root);
-            again.bytes(canonical(FileDescriptorSet.parseFrom(files)));
-            return Arrays.equals(body, again.toByteArray());
+            byte[] files = canonical(FileDescriptorSet.parseFrom(parts.files()));
+            return Arrays.equals(body, new SchemaBody(parts.root(), files, parts.required()).encode());
         } catch (InvalidProtocolBufferException e) {
             return false;
         }

@@ -75,6 +75,11 @@ final class CommitWalk {
         this.readAhead = new CommitReadAhead(cuts, this::readSound);
     }
 
+    /** Returns whether any commit of the walk has a schema that needs format version 2. */
+    boolean hasRequiredFeatures() {
+        return schemas.hasRequiredFeatures();
+    }
+
     /**
      * Adds the commit that a ref names.
      *

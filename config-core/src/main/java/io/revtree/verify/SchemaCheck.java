@@ -1,6 +1,7 @@
 package io.revtree.verify;
 
 import io.revtree.CorruptObjectException;
+import io.revtree.UnreadableTreeException;
 import io.revtree.history.CommitObject;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.StoredObject;
@@ -28,6 +29,7 @@ final class SchemaCheck {
     private final CheckedObjects checkedObjects;
     private final FaultList faults;
     private final @Nullable ChunkRules rules;
+    private boolean hasRequiredFeatures;
 
     private final Map<BlobId, Checked> kept = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -66,6 +68,11 @@ final class SchemaCheck {
                         null,
                         null,
                         true);
+    }
+
+    /** Returns whether any schema that was checked needs format version 2. */
+    boolean hasRequiredFeatures() {
+        return hasRequiredFeatures;
     }
 
     /** Returns the set of faults of a schema. */
@@ -109,6 +116,7 @@ final class SchemaCheck {
             StoredObject object = objects.load(id, ObjectKind.SCHEMA);
             bytes = object.stored().length;
             TreeSchema schema = Schemas.decode(object);
+            hasRequiredFeatures |= !schema.required().isEmpty();
             byte[] body = Arrays.copyOfRange(object.body(), object.bodyFrom(), object.bodyTo());
             if (object.linkCount() > 0) {
                 throw new CorruptObjectException("a schema has links");
@@ -117,7 +125,7 @@ final class SchemaCheck {
                 faultSet = faults.of(faults.add(null, id, "the schema is not in its only form"));
             }
             context = rules == null ? null : new SchemaContext(id, schema, objects.reader(), rules);
-        } catch (CorruptObjectException e) {
+        } catch (CorruptObjectException | UnreadableTreeException e) {
             faultSet = faults.of(faults.add(null, id, String.valueOf(e.getMessage())));
         }
         CheckedObjects.Fingerprint fingerprint = checkedObjects.of(id, SCHEMA);

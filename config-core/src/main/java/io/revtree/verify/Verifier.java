@@ -153,6 +153,9 @@ public final class Verifier {
             commits.addFirst(meta.firstCommit(), !hasHead);
         }
         commits.run();
+        if (meta != null && commits.hasRequiredFeatures()) {
+            checkVersion(MetaRef::checkForRequiredFeatures);
+        }
         Verification found = repairer == null
                 ? faults.result(0, List.of())
                 : faults.result(repairer.repaired(), repairer.takenRefs());
@@ -179,7 +182,8 @@ public final class Verifier {
                 throw new CorruptObjectException("the ref meta is missing");
             }
             StoreMeta meta = StoreMeta.parse(value);
-            checkVersion(value);
+            byte[] known = value;
+            checkVersion(ref -> ref.checked(known));
             return meta;
         } catch (CorruptObjectException | UnreadableTreeException e) {
             byte[] repaired = repairRef(StoreMeta.REF, value);
@@ -196,9 +200,9 @@ public final class Verifier {
         }
     }
 
-    private void checkVersion(byte[] meta) {
+    private void checkVersion(Consumer<MetaRef> check) {
         try {
-            var unused = new MetaRef(store).checked(meta);
+            check.accept(new MetaRef(store));
         } catch (UnreadableTreeException e) {
             var unused = faults.add(null, null, String.valueOf(e.getMessage()));
         }

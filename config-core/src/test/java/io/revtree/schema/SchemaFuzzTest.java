@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.CorruptObjectException;
+import io.revtree.UnreadableTreeException;
 
 /** Stored schemas of arbitrary bytes. */
 class SchemaFuzzTest {
@@ -13,7 +14,7 @@ class SchemaFuzzTest {
         TreeSchema schema;
         try {
             schema = TreeSchema.ofStored(body);
-        } catch (CorruptObjectException e) {
+        } catch (CorruptObjectException | UnreadableTreeException e) {
             return;
         }
         TreeSchema again = TreeSchema.ofStored(schema.storedBody());

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  revtree init --schema network.proto --root access.Network",
-            "  revtree init --include protos --schema protos/a/b.proto --root a.Root --child a.Root.items=id"
+            "  revtree init --include protos --schema protos/a/b.proto --root a.Root --child a.Root.items=id",
+            "  revtree init --schema gateway.proto --root a.Gateway --deep-merge --merge-key a.Host.routes=name"
         })
 public final class InitCommand extends StoreCommand {
 
@@ -84,6 +85,9 @@ public final class InitCommand extends StoreCommand {
     private int formatVersion = 2;
 
     @Mixin
+    private MergeOptions merging = new MergeOptions();
+
+    @Mixin
     private Author author = new Author();
 
     @Override
@@ -92,11 +96,13 @@ public final class InitCommand extends StoreCommand {
             throw usage("--format-version is 1 or 2, not " + formatVersion);
         }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
+        merging.check();
         String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
         FileDescriptorSet set = new SchemaFiles(protoc).read(files, includes);
         Schema.Builder builder = Schema.builder(set, root).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
+        merging.addTo(builder);
         Schema schema = builder.build();
         declared.forEach(child -> child.checkEffect(schema));
         try (KvStore store = KvStores.open(url);
@@ -108,6 +114,7 @@ public final class InitCommand extends StoreCommand {
                         .formatVersion(formatVersion)
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             CommitId first = tree.head().commit().id();
+            merging.noteIdleKeys(schema.isDeepMerge(), this::note);
             landed("the tree was created with commit " + first);
             out.line(first.toString());
         }

@@ -1,6 +1,7 @@
 package io.revtree.cli.admin;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.ChangeId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
@@ -53,7 +54,8 @@ import picocli.CommandLine.Parameters;
             "  revtree schema > network.proto",
             "  revtree schema --dir protos --with-service",
             "  revtree schema --schema network.proto --dry-run",
-            "  revtree schema --schema network.proto -m 'add the serial number'"
+            "  revtree schema --schema network.proto -m 'add the serial number'",
+            "  revtree schema --deep-merge --merge-key a.Host.routes=name"
         })
 public final class SchemaCommand extends ServiceCommand {
 
@@ -116,6 +118,9 @@ public final class SchemaCommand extends ServiceCommand {
     private String message = "schema";
 
     @Mixin
+    private MergeOptions merging = new MergeOptions();
+
+    @Mixin
     private ExpectOption expect = new ExpectOption();
 
     @Mixin
@@ -123,24 +128,31 @@ public final class SchemaCommand extends ServiceCommand {
 
     @Override
     protected boolean isPaged() {
-        return files.isEmpty();
+        return !changes();
+    }
+
+    private boolean changes() {
+        return !files.isEmpty() || merging.isGiven();
     }
 
     @Override
     protected void run(Output out) {
         boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
-        if (files.isEmpty() ? dryRun || expect.id() != null || !includes.isEmpty() || !children.isEmpty() : prints) {
+        boolean lacksFiles = files.isEmpty() && !(includes.isEmpty() && children.isEmpty());
+        if (lacksFiles || (changes() ? prints : dryRun || expect.id() != null)) {
             throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
-                    + " without it the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
+                    + " --deep-merge, --no-deep-merge and --merge-key change the schema with or without it;"
+                    + " otherwise the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
         }
         if (folder == null ? withService : !names.isEmpty() || output != null) {
             throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
         }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
-        if (files.isEmpty()) {
-            print(stored(), out);
+        merging.check();
+        if (changes()) {
+            upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), declared, out);
         } else {
-            upgrade(storeFor("schema --schema"), declared, out);
+            print(stored(), out);
         }
     }
 
@@ -162,6 +174,24 @@ public final class SchemaCommand extends ServiceCommand {
             write(output, SchemaText.joined(texts(schema)).getBytes(StandardCharsets.UTF_8));
         } else if (descriptorSet == null) {
             SchemaText.joined(texts(schema)).lines().forEach(out::line);
+            if (!all && names.isEmpty()) {
+                printOtherMergeKeys(schema, out);
+            }
+        }
+    }
+
+    /** Adds comments for the merge keys that the root's file does not show. */
+    private static void printOtherMergeKeys(Schema schema, Output out) {
+        FileDescriptor file = schema.root().getFile();
+        List<String> others = schema.mergeKeys().entrySet().stream()
+                .filter(key -> file.getMessageTypes().stream()
+                        .noneMatch(type -> key.getKey().startsWith(type.getFullName() + ".")))
+                .map(key -> "//   " + key.getKey() + "=" + key.getValue())
+                .toList();
+        if (!others.isEmpty()) {
+            out.line("");
+            out.line("// Merge keys in other files:");
+            others.forEach(out::line);
         }
     }
 
@@ -195,19 +225,25 @@ public final class SchemaCommand extends ServiceCommand {
 
     private void upgrade(StoreAddress address, List<ChildDeclaration> declared, Output out) {
         Schema stored = stored();
-        FileDescriptorSet set = schemaFiles().read(files, includes, stored.files());
+        FileDescriptorSet set = files.isEmpty() ? stored.files() : schemaFiles().read(files, includes, stored.files());
         Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
+        merging.addTo(builder);
         Schema newer = builder.childrenOf(stored).build();
         Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
         newer.checkReplaces(stored);
-        stored.changesTo(newer).forEach(out::line);
         try (KvStore store = KvStores.open(dryRun ? address.urlToRead() : address.urlToWrite());
                 ConfigRoot root = ConfigRoot.builder(store, newer)
                         .branch(Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN))
                         .author(author.name(terminal()))
                         .load()) {
+            if (newer.isDeepMerge() && !stored.isDeepMerge() && ConfigRoot.formatVersion(store) > 1) {
+                note("programs of releases 0.1 and 0.2 cannot read a schema with deep merges; any that still runs fails"
+                        + " on this branch from this commit on, and commits nothing");
+            }
+            stored.changesTo(newer).forEach(out::line);
+            merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
             ChangeId expected = expect.id();
             ConfigBranch branch =
                     expected == null ? root : root.with(CommitOptions.standard().expect(expected));

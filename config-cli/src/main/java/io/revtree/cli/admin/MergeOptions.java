@@ -1,0 +1,72 @@
+package io.revtree.cli.admin;
+
+import io.revtree.Schema;
+import io.revtree.cli.terminal.UsageFault;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import picocli.CommandLine.Option;
+
+/** The options of {@code init} and {@code schema} that set how a tree merges. They override annotations. */
+final class MergeOptions {
+
+    @Option(
+            names = "--deep-merge",
+            description = "Merge lists of messages by element, and an Any like a sub-message. Needs format version 2.")
+    private boolean on;
+
+    @Option(names = "--no-deep-merge", description = "Switch deep merges off, whatever the files say.")
+    private boolean off;
+
+    @Option(
+            names = "--merge-key",
+            paramLabel = "FIELD=KEY",
+            description = "Align the elements of a list by a field in deep merges: pkg.Message.field=name. An empty KEY"
+                    + " removes the key.")
+    private List<String> keys = List.of();
+
+    /** Returns whether any of the options is given. */
+    boolean isGiven() {
+        return on || off || !keys.isEmpty();
+    }
+
+    /** Refuses options that contradict each other or have the wrong form. */
+    void check() {
+        if (on && off) {
+            throw new UsageFault("--deep-merge and --no-deep-merge contradict each other; give one of them");
+        }
+        Map<String, String> unused = keysByList();
+    }
+
+    /** Declares what the options say. */
+    void addTo(Schema.Builder schema) {
+        if (on || off) {
+            schema.deepMerge(on);
+        }
+        keysByList().forEach(schema::mergeKey);
+    }
+
+    /** Tells if the options name a key although the tree will not merge deeply. */
+    void noteIdleKeys(boolean isDeepMerge, Consumer<String> notes) {
+        if ((off || !isDeepMerge) && !keysByList().values().stream().allMatch(String::isEmpty)) {
+            notes.accept(
+                    "merge keys have no effect while deep merges are off; revtree schema --deep-merge switches them on");
+        }
+    }
+
+    private Map<String, String> keysByList() {
+        Map<String, String> byList = new LinkedHashMap<>();
+        for (String argument : keys) {
+            String[] parts = argument.split("=", 2);
+            if (parts.length < 2 || parts[0].lastIndexOf('.') < 1) {
+                throw new UsageFault("--merge-key " + argument + " does not have the form pkg.Message.field=key");
+            }
+            String other = byList.put(parts[0], parts[1]);
+            if (other != null && !other.equals(parts[1])) {
+                throw new UsageFault("--merge-key " + parts[0] + " is given with two keys; give it once");
+            }
+        }
+        return byList;
+    }
+}

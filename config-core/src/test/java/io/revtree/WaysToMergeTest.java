@@ -1,0 +1,343 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import io.revtree.refs.StoreMeta;
+import io.revtree.repository.Repository;
+import io.revtree.repository.Settings;
+import io.revtree.repository.TreeOpener;
+import io.revtree.store.KvStore;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** How deep merges and merge keys reach a tree, and what may change them there. */
+class WaysToMergeTest {
+
+    private static final String ROUTES = "t.Host.routes";
+    private static final String HOSTS = "t.Root.hosts";
+    private static final String SPARES = "repeated .t.Route spares = 3";
+
+    private final KvStore store = Sample.store();
+    private final KvStore other = Sample.store();
+    private int edits;
+
+    @AfterEach
+    void close() {
+        store.close();
+        other.close();
+    }
+
+    private static Schema.Builder schema(String... more) {
+        return new ProtoFile("proto3")
+                .message(
+                        "Root",
+                        Stream.concat(Stream.of("repeated .t.Host hosts = 1", "int32 n = 2"), Stream.of(more))
+                                .toArray(String[]::new))
+                .message("Host", "string name = 1", "repeated .t.Route routes = 2")
+                .message("Route", "string name = 1", "int32 id = 2")
+                .schema();
+    }
+
+    /** The same fields as {@link #schema}, under other names. */
+    private static Schema.Builder renamed() {
+        return new ProtoFile("proto3")
+                .message("Root", "repeated .t.Site hosts = 1", "int32 n = 2")
+                .message("Site", "string name = 1", "repeated .t.Rule rules = 2")
+                .message("Rule", "string title = 1", "int32 id = 2")
+                .schema();
+    }
+
+    private static Schema.Builder deep() {
+        return schema().deepMerge().mergeKey(ROUTES, "name");
+    }
+
+    private void create(Schema.Builder builder, int formatVersion) {
+        Schema schema = builder.build();
+        try (ConfigRoot root = ConfigRoot.builder(store, schema)
+                .formatVersion(formatVersion)
+                .create(DynamicMessage.getDefaultInstance(schema.root()))) {
+            root.branch("other", "main");
+        }
+    }
+
+    private ConfigRoot open(String branch, Schema.Builder schema) {
+        return ConfigRoot.builder(store, schema.build()).branch(branch).load();
+    }
+
+    private void upgrade(String branch, Schema.Builder schema) {
+        try (ConfigRoot program = open(branch, schema)) {
+            program.upgradeSchema("schema");
+        }
+    }
+
+    /** Commits a change of a value as a program with this schema. */
+    private void edit(String branch, Schema.Builder schema) {
+        try (ConfigRoot program = open(branch, schema)) {
+            var root = program.get("/");
+            program.update(
+                    "/",
+                    root.toBuilder()
+                            .setField(root.getDescriptorForType().findFieldByName("n"), ++edits)
+                            .build());
+        }
+    }
+
+    private Schema stored() {
+        try (ConfigRoot root = ConfigRoot.load(store)) {
+            return root.head().schema();
+        }
+    }
+
+    private void merge() {
+        try (ConfigRoot root = ConfigRoot.load(store)) {
+            root.merge("other");
+        }
+    }
+
+    private void assertStored(boolean isDeep, Map<String, String> keys) {
+        Schema stored = stored();
+        assertThat(stored.isDeepMerge()).isEqualTo(isDeep);
+        assertThat(stored.mergeKeys()).isEqualTo(keys);
+        assertThat(ConfigRoot.verify(store).faults()).isEmpty();
+    }
+
+    @Test
+    void aProgramWithoutTheOptionsLeavesThemAlsoWhenItBringsFields() {
+        create(deep(), 2);
+
+        edit("main", schema());
+        edit("main", schema(SPARES));
+
+        assertThat(stored().root().findFieldByName("spares")).isNotNull();
+        assertStored(true, Map.of(ROUTES, "name"));
+    }
+
+    @Test
+    void aProgramWithOtherOptionsBringsOnlyThoseOfItsNewFields() {
+        create(deep(), 2);
+
+        edit(
+                "main",
+                schema(SPARES)
+                        .deepMerge(false)
+                        .mergeKey(ROUTES, "id")
+                        .mergeKey(HOSTS, "name")
+                        .mergeKey("t.Root.spares", "id"));
+
+        assertStored(true, Map.of(ROUTES, "name", "t.Root.spares", "id"));
+    }
+
+    @Test
+    void aProgramDoesNotSwitchDeepMergesOnByCommitting() {
+        create(schema(), 1);
+
+        edit("main", deep());
+        edit("main", schema(SPARES).deepMerge());
+
+        assertStored(false, Map.of());
+    }
+
+    @Test
+    void theTreesKeysHoldForAProgramWithOtherKeysAndNames() {
+        create(deep(), 2);
+        Schema program = renamed().mergeKey("t.Site.rules", "id").build();
+        Descriptor site = program.root().findFieldByName("hosts").getMessageType();
+        FieldDescriptor rules = site.findFieldByName("rules");
+
+        Repository repository = new TreeOpener(store, Settings.standard()).load(program.tree());
+        var effective = repository.schemas().effective(repository.find("main").schema());
+
+        assertThat(effective.isDeepMerge()).isTrue();
+        assertThat(effective.mergeKey(rules)).isEqualTo("title");
+    }
+
+    @Test
+    void anUpgradeChangesWhatItStatesAndKeepsTheRest() {
+        create(deep(), 2);
+        Schema.Builder newer = schema().mergeKey(HOSTS, "name");
+        assertThat(stored().changesTo(newer.build()))
+                .containsExactly("~ field t.Root.hosts = 1: merge key is name; was none");
+
+        upgrade("main", newer);
+
+        assertStored(true, Map.of(ROUTES, "name", HOSTS, "name"));
+    }
+
+    @Test
+    void keysFollowRenamedMessagesAndFields() {
+        create(deep(), 2);
+        assertThat(stored().changesTo(renamed().build())).noneMatch(line -> line.contains("merge"));
+
+        upgrade("main", renamed());
+
+        assertStored(true, Map.of("t.Site.rules", "title"));
+    }
+
+    @Test
+    void switchingAllOffStoresTheSchemaThatNeverHadTheOptions() {
+        create(deep(), 2);
+        Schema.Builder off = schema().deepMerge(false).mergeKey(ROUTES, "");
+        assertThat(stored().changesTo(off.build()))
+                .containsExactly(
+                        "~ message t.Root: deep merges are off; were on",
+                        "~ field t.Host.routes = 2: merge key is none; was name");
+
+        upgrade("main", off);
+
+        assertThat(stored().tree().storedBody())
+                .isEqualTo(schema().build().tree().storedBody());
+    }
+
+    @Test
+    void anUpgradeThatStatesNothingNewMakesNoCommit() {
+        create(deep(), 2);
+        try (ConfigRoot program = open("main", schema())) {
+            Commit before = program.head().commit();
+
+            assertThat(program.upgradeSchema("schema")).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aMergeTakesEachOptionFromTheSideThatChangedIt() {
+        create(schema().mergeKey(ROUTES, "name"), 2);
+        upgrade("main", schema().deepMerge().mergeKey(ROUTES, ""));
+        upgrade("other", schema(SPARES).mergeKey(HOSTS, "name").mergeKey("t.Root.spares", "id"));
+
+        merge();
+
+        assertStored(true, Map.of(HOSTS, "name", "t.Root.spares", "id"));
+    }
+
+    @Test
+    void aMergeCombinesANewKeyWithARenaming() {
+        create(schema(), 2);
+        upgrade("main", deep());
+        upgrade("other", renamed());
+
+        merge();
+
+        assertStored(true, Map.of("t.Site.rules", "title"));
+    }
+
+    @Test
+    void theOptionsOfTheMergingProgramDoNotCount() {
+        create(deep(), 2);
+        upgrade("main", schema().deepMerge(false));
+        edit("other", schema());
+
+        try (ConfigRoot program = open("main", schema(SPARES).deepMerge().mergeKey(ROUTES, "id"))) {
+            program.merge("other");
+        }
+
+        assertStored(false, Map.of(ROUTES, "name"));
+    }
+
+    @Test
+    void twoDifferentChangesOfAKeyConflictUntilOneSideTakesTheOther() {
+        create(deep(), 2);
+        upgrade("main", schema().mergeKey(ROUTES, "id"));
+        upgrade("other", schema().mergeKey(ROUTES, ""));
+
+        assertThatThrownBy(this::merge)
+                .isInstanceOf(SchemaMismatchException.class)
+                .hasMessageContainingAll("merge_key of t.Host.routes (ours id, theirs none)", "revtree schema");
+
+        upgrade("other", schema().mergeKey(ROUTES, "id"));
+        merge();
+        assertStored(true, Map.of(ROUTES, "id"));
+    }
+
+    @Test
+    void aTreeOfVersionOneIsNotCreatedWithDeepMerges() {
+        assertThatThrownBy(() -> create(deep(), 1))
+                .isInstanceOf(SchemaMismatchException.class)
+                .hasMessageContainingAll("deep_merge", "revtree upgrade");
+        assertThat(store.listRefs("")).isEmpty();
+    }
+
+    @Test
+    void deepMergesAreRefusedUntilTheTreeIsUpgraded() {
+        create(schema().mergeKey(ROUTES, "name"), 1);
+        try (ConfigRoot program = open("main", deep())) {
+            assertThatThrownBy(() -> program.prepareUpgradeSchema("deep").preview())
+                    .hasMessageContaining("revtree upgrade");
+            assertThatThrownBy(() -> program.upgradeSchema("deep"))
+                    .isInstanceOf(SchemaMismatchException.class)
+                    .hasMessageContaining("revtree upgrade");
+
+            ConfigRoot.upgrade(store);
+            program.upgradeSchema("deep");
+        }
+        assertStored(true, Map.of(ROUTES, "name"));
+    }
+
+    @Test
+    void aVersionThatWasSetBackIsFoundWhereverTheSchemaIsMet() {
+        create(schema(), 2);
+        upgrade("other", deep());
+        byte[] meta = Objects.requireNonNull(store.readRef(StoreMeta.REF));
+        assertThat(store.compareAndSetRef(StoreMeta.REF, meta, StoreMeta.withFormatVersion(meta, 1)))
+                .isTrue();
+
+        assertThatThrownBy(this::merge).as("fast-forward").hasMessageContaining("revtree upgrade");
+        edit("main", schema());
+        assertThatThrownBy(this::merge).hasMessageContaining("revtree upgrade");
+        assertThatThrownBy(() -> edit("other", schema())).hasMessageContaining("revtree upgrade");
+        assertThatThrownBy(() -> ConfigRoot.copy(store, other)).hasMessageContaining("revtree upgrade");
+        assertThat(ConfigRoot.verify(store).faults()).singleElement().asString().contains("revtree upgrade");
+
+        ConfigRoot.upgrade(store);
+        merge();
+        ConfigRoot.copy(store, other);
+        assertStored(true, Map.of(ROUTES, "name"));
+        assertThat(ConfigRoot.verify(other).faults()).isEmpty();
+    }
+
+    @Test
+    void allWrongDeclarationsAreRefusedAtOnceWithTheirRemedies() {
+        Schema.Builder wrong = new ProtoFile("proto3")
+                .message(
+                        "Root",
+                        "repeated .t.Item a = 1",
+                        "repeated .t.Item b = 2",
+                        "repeated .t.Item keyed = 3",
+                        ".t.Item single = 4",
+                        "repeated string texts = 5",
+                        "map<string,.t.Item> map = 6",
+                        "repeated .t.Item c = 7",
+                        "repeated .t.Item listed = 8")
+                .message("Item", "string name = 1", "double weight = 2", "int32 load = 3")
+                .schema()
+                .child("t.Root.keyed", "name")
+                .child("t.Root.listed")
+                .child("t.Root.texts")
+                .realTime("t.Item.load")
+                .mergeKey("t.Root.a", "nmae")
+                .mergeKey("t.Root.b", "weight")
+                .mergeKey("t.Root.c", "load");
+        Stream.of("keyed", "single", "texts", "map", "listed", "none")
+                .forEach(name -> wrong.mergeKey("t.Root." + name, "name"));
+
+        assertThatThrownBy(wrong::build)
+                .isInstanceOf(InvalidSchemaException.class)
+                .hasMessageContainingAll(
+                        "t.Root.texts: a child must be a message",
+                        "t.Root.a: its merge key nmae is not a field of t.Item; name one of name;",
+                        "t.Root.b: its merge key weight is a single double, which cannot be a key",
+                        "t.Root.c: its merge key load is never stored",
+                        "t.Root.keyed: children with a key merge by that key; remove",
+                        "t.Root.single: only a list of messages has a merge key, but this is a single message",
+                        "t.Root.texts: only a list of messages",
+                        "t.Root.map: a map merges by its own keys",
+                        "t.Root.none: its merge_key is declared, but no field")
+                .hasMessageNotContaining("t.Root.listed");
+    }
+}
