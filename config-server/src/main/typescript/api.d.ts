@@ -26,6 +26,32 @@ interface Change {
   before?: Values;
   after?: Values;
   fields: string[];
+  /** The first leaves that differ, for an UPDATE or a LIST. */
+  leaves?: Leaf[];
+  leaf_count?: number;
+}
+
+/** A part of a node in one state. */
+interface FieldValue {
+  field: string;
+  pointer: string;
+  // biome-ignore lint/suspicious/noExplicitAny: the types differ from tree to tree
+  value?: any;
+  /** For a run of elements that begins at the pointer, its length. */
+  count?: number;
+}
+
+interface Leaf {
+  field: string;
+  kind: 'CHANGED' | 'ADDED' | 'REMOVED' | 'MOVED' | 'REENCODED';
+  before?: FieldValue;
+  after?: FieldValue;
+}
+
+interface Blame {
+  fields: Record<string, Commit>;
+  leaves: {field: string; pointer: string; commit: string}[];
+  commits: Record<string, Commit>;
 }
 
 interface Changes {
@@ -41,6 +67,7 @@ interface Conflict {
   base?: Values;
   ours?: Values;
   theirs?: Values;
+  values?: Partial<Record<Side | 'base', FieldValue>>;
 }
 
 /** An objection of a check. */

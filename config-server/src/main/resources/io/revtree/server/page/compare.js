@@ -1,10 +1,14 @@
 // Two states of a place, or two nodes, side by side.
 import {html, nothing} from './lit/lit-html.js';
-import {get} from './api.js';
+import {asProblem, get, ifFound} from './api.js';
+import {changes} from './changes.js';
+import {difference} from './difference.js';
 import {submitted} from './dom.js';
 import {commitAt} from './heading.js';
+import {isNested} from './outline.js';
+import {Pair} from './pairs.js';
 import * as places from './places.js';
-import {changes, commitLink, differing, shown} from './values.js';
+import {commitLink, differing, shown} from './values.js';
 
 const SHOWN = 500;
 const COUNTED = 5000;
@@ -29,8 +33,12 @@ export async function compareView(page, url) {
   const b = value('b', a);
   const to = value('to', page.branch);
   const from = value('from', head.parents[0] ?? page.branch);
-  const [left, right] = await Promise.all([commitAt(from), commitAt(to)]);
   const isFromMergeBase = url.searchParams.has('merge_base');
+  const [left, right, result] = await Promise.all([
+    ifFound(commitAt(from)),
+    ifFound(commitAt(to)),
+    (a === b ? states(a, from, to, isFromMergeBase) : nodes(a, b, from, to)).catch(refusal),
+  ]);
   /** @param {Event} event */
   const ask = (event) =>
     page.go(places.link('/compare', /** @type {Query} */ (Object.fromEntries(new FormData(submitted(event))))));
@@ -53,6 +61,7 @@ export async function compareView(page, url) {
           name=${state}
           .value=${places.revision(revision)}
           list="revisions"
+          aria-invalid=${commit ? nothing : 'true'}
           spellcheck="false"
           @focus=${suggest}
           @input=${suggest} /></label
@@ -74,8 +83,18 @@ export async function compareView(page, url) {
         }
         <datalist id="revisions"></datalist>
       </form>
-      ${a === b ? await states(a, from, to, isFromMergeBase) : await nodes(a, b, from, to)}`,
+      ${result}`,
   };
+}
+
+/**
+ * Shows why the input cannot be compared. The form stays, so that the user can correct it.
+ * @param {unknown} caught
+ */
+function refusal(caught) {
+  const {status, message} = asProblem(caught);
+  if (![400, 404, 410].includes(status)) throw caught;
+  return html`<p class="problem" role="alert">${message}</p>`;
 }
 
 /**
@@ -116,19 +135,23 @@ async function nodes(a, b, from, to) {
   const equal = Object.keys(left).filter((name) => !different.includes(name));
   /** @param {string} name */
   const row = (name) =>
-    html`<tr>
-      <th scope="row">${name}</th>
-      <td>${shown(left[name], right[name])}</td>
-      <td>${shown(right[name], left[name])}</td>
-    </tr>`;
+    isNested(left[name]) || isNested(right[name])
+      ? html`<tr>
+          <td class="nested" colspan="3">${difference(Pair.of(left, right).at(name))}</td>
+        </tr>`
+      : html`<tr>
+          <th scope="row">${name}</th>
+          <td>${shown(left[name], right[name])}</td>
+          <td>${shown(right[name], left[name])}</td>
+        </tr>`;
   /** @param {string[]} names */
   const table = (names) =>
     html`<table class="pairs">
       <thead>
         <tr>
           <th>Field</th>
-          <th><bdi>${a}</bdi></th>
-          <th><bdi>${b}</bdi></th>
+          <th><bdi>− ${a}</bdi></th>
+          <th><bdi>+ ${b}</bdi></th>
         </tr>
       </thead>
       <tbody>

@@ -1,99 +1,134 @@
-// Conflicts, with a choice for each node.
-import {html} from './lit/lit-html.js';
-import * as places from './places.js';
-import {differing, itemsThatDiffer, shown} from './values.js';
+// Conflicts, with a choice for each.
+import {html, nothing} from './lit/lit-html.js';
+import {changes, pairOf} from './changes.js';
+import {idOf, isAboutChildren, valueOn} from './conflict-sides.js';
+import {difference} from './difference.js';
+import {isNested, nameOf} from './outline.js';
+import {Pair} from './pairs.js';
+import {shortLabel, stepsOf, valueAt} from './pointers.js';
+import {firstLine, shown, time} from './values.js';
+import {yaml} from './yaml-lines.js';
+
+/** @import {Story} from './conflict-sides.js' */
+/** @import {DryRun} from './dry-runs.js' */
 
 /** @type {Side[]} */
 const SIDES = ['ours', 'theirs'];
 
-/**
- * Returns the paths of the nodes that have conflicts.
- * @param {Conflict[]} conflicts
- */
-export const pathsOf = (conflicts) => [...new Set(conflicts.map(({path}) => path))];
+/** How many lines each side unfolds at first. */
+const LINES = 30;
+
+/** @type {(side: Side, names: [string, string]) => string} */
+const verb = (side, names) => (side === 'ours' ? `Keep ${names[0]}` : `Take ${names[1]}`);
 
 /**
- * Shows the values of both sides, and lets the user choose.
- * @param {Conflict[]} conflicts
- * @param {Change[]} lists the changes of containers without keys from our side to theirs
+ * Shows the sides of each conflict, and lets the user choose.
+ * @param {DryRun} run
  * @param {[string, string]} names the names of the sides
- * @param {Map<string, Side>} chosen
- * @param {(path: string, side: Side) => void} choose
+ * @param {Map<string, Side>} chosen by the ids of the conflicts
+ * @param {(ids: string[], side: Side) => void} choose
  */
-export const choices = (conflicts, lists, names, chosen, choose) =>
-  html`<h2>Both sides changed this. Which values are right?</h2>
+export function choices({conflicts, lists, stories}, names, chosen, choose) {
+  const ids = conflicts.map(idOf);
+  /** @type {(conflict: Conflict, side: Side) => unknown} */
+  const option = (conflict, side) => {
+    const id = idOf(conflict);
+    const story = stories.get(id)?.[side];
+    return html`<div class="option ${side}">
+      <label>
+        <input type="radio" name=${id} .checked=${chosen.get(id) === side} @change=${() => choose([id], side)} />
+        ${verb(side, names)}
+      </label>
+      ${story?.commits.map(author)}
+      <div class="offer">${offer(conflict, side, story, lists)}</div>
+    </div>`;
+  };
+  /** @param {Conflict} conflict */
+  const card = (conflict) =>
+    html`<li class="conflict">
+      <div role="radiogroup" aria-label="${conflict.path} ${conflict.field}">
+        <div class="place"><bdi>${conflict.path}</bdi> ${fieldName(conflict)}</div>
+        ${base(conflict)}
+        <div class="options">${SIDES.map((side) => option(conflict, side))}</div>
+      </div>
+    </li>`;
+  const decided = ids.filter((id) => chosen.has(id)).length;
+  /** @param {Side} side */
+  const all = (side) =>
+    html`<button type="button" class="small" @click=${() => choose(ids, side)}>
+      ${verb(side, names)} everywhere
+    </button>`;
+  return html`<h2>Both sides changed this. Which values are right?</h2>
+    ${ids.length > 1 ? html`<p class="tally"><span role="status">${decided} of ${ids.length} decided</span>${SIDES.map(all)}</p>` : nothing}
     <ol class="changes">
-      ${pathsOf(conflicts).map(
-        (path) =>
-          html`<li>
-            <div class="place"><bdi>${path}</bdi></div>
-            <table class="pairs">
-              <thead>
-                <tr>
-                  <th>Field</th>
-                  ${SIDES.map(
-                    (side, i) =>
-                      html`<th>
-                        <label>
-                          <input
-                            type="radio"
-                            name=${`side ${path}`}
-                            .checked=${chosen.get(path) === side}
-                            @change=${() => choose(path, side)}
-                          />
-                          ${side === 'ours' ? 'Keep' : 'Take'} ${names[i]}</label
-                        >
-                      </th>`,
-                  )}
-                </tr>
-              </thead>
-              <tbody>
-                ${conflicts.filter((one) => one.path === path).map((one) => rows(one, lists))}
-              </tbody>
-            </table>
-          </li>`,
-      )}
+      ${conflicts.map(card)}
     </ol>`;
-
-/** @type {(name: string, ours: unknown, theirs: unknown) => unknown} */
-const row = (name, ours, theirs) =>
-  html`<tr>
-    <th scope="row">${name}</th>
-    <td>${ours}</td>
-    <td>${theirs}</td>
-  </tr>`;
-
-/** @param {Conflict} conflict */
-const namesOf = ({field, oneof, ours = {}, theirs = {}}) =>
-  oneof?.filter((name) => Object.hasOwn(ours, name) || Object.hasOwn(theirs, name)) ??
-  (field ? [field.split('.')[0]] : differing(ours, theirs));
-
-/**
- * Returns whether a conflict is about children of its node. It has only the node's own fields.
- * @param {Conflict} conflict
- */
-export function isAboutChildren(conflict) {
-  const {base = {}, ours, theirs} = conflict;
-  return (
-    !!ours &&
-    !!theirs &&
-    !namesOf(conflict).some((name) => [base, ours, theirs].some((side) => Object.hasOwn(side, name)))
-  );
 }
 
 /**
- * @param {Conflict} conflict
- * @param {Change[]} lists
+ * Shows a commit without a link, which would leave the decision.
+ * @param {Commit} commit
  */
-function rows(conflict, lists) {
-  const {path, field, oneof, ours, theirs} = conflict;
-  if (!ours || !theirs) return row('everything', ours ? 'stays' : 'is removed', theirs ? 'stays' : 'is removed');
-  if (!isAboutChildren(conflict)) {
-    return namesOf(conflict).map((name) =>
-      row(oneof ? name : (field ?? name), shown(ours[name], theirs[name]), shown(theirs[name], ours[name])),
+const author = (commit) =>
+  html`<p class="by">
+    <b><bdi>${commit.author}</bdi></b> ${time(commit.time)} <bdi>${firstLine(commit)}</bdi>
+  </p>`;
+
+/**
+ * Shows the end of a conflict's field path, with the name of the element that it lies in.
+ * @param {Conflict} conflict
+ */
+function fieldName(conflict) {
+  const {field, oneof, values = {}} = conflict;
+  if (!field) return nothing;
+  const side = /** @type {const} */ (['base', 'ours', 'theirs']).find((one) => values[one]);
+  const steps = side ? stepsOf(values[side]?.pointer ?? '', conflict[side]) : [];
+  const element = steps.slice(0, steps.findLastIndex((step) => typeof step === 'number') + 1);
+  const name = side && element.length && values[side]?.count !== 0 ? nameOf(valueAt(conflict[side], element)) : '';
+  return html`<b class="field" title=${field}>${oneof?.join(' or ') ?? (steps.length ? shortLabel(steps) : field)}</b>
+    ${name ? html`<bdi class="about">${name}</bdi>` : nothing}`;
+}
+
+/**
+ * Shows the value that both sides began with.
+ * @param {Conflict} conflict
+ */
+function base(conflict) {
+  if (isAboutChildren(conflict)) return nothing;
+  const value = valueOn(conflict, 'base');
+  if (isNested(value))
+    return html`<details class="base">
+      <summary>Before both changes</summary>
+      ${yaml(value, LINES)}
+    </details>`;
+  const none = !conflict.field ? 'did not exist' : Array.isArray(value) ? 'nothing here' : '';
+  return html`<p class="base">Before both changes: ${none || shown(value)}</p>`;
+}
+
+/**
+ * Shows what a side makes of the base.
+ * @param {Conflict} conflict
+ * @param {Side} side
+ * @param {Story | undefined} story
+ * @param {Change[]} lists the changes of containers without keys from our side to theirs
+ */
+function offer(conflict, side, story, lists) {
+  const other = side === 'ours' ? 'theirs' : 'ours';
+  const [before, value] = [valueOn(conflict, 'base'), valueOn(conflict, side)];
+  if (isAboutChildren(conflict)) {
+    const list = lists.find(
+      ({path}) => path.startsWith(conflict.path) && conflict.field?.startsWith(path.split('/').at(-1) ?? ''),
     );
+    if (side === 'ours') return 'The entries stay as they are.';
+    return list ? difference(pairOf(list), {lines: LINES}) : 'The entries are replaced.';
   }
-  const list = field && lists.find((one) => one.path === places.child(path, field));
-  if (!list) return row(field ?? 'children', 'all entries stay as they are', 'all entries are replaced');
-  return row(`${field}: the entries that differ`, ...itemsThatDiffer(list));
+  const isRun = conflict.values?.[side]?.count !== undefined;
+  if (isNested(before) && (value === undefined || (isRun && !value.length)))
+    return html`<span class="gone">${conflict.field ? 'Removed' : 'Removed, with everything inside'}</span>`;
+  if (story?.changes?.changes.length)
+    return changes(story.changes.changes, story.changes.change_count, {isLinked: false});
+  if (!isNested(value)) return shown(value, valueOn(conflict, other));
+  const pair = Pair.of(before, value);
+  if (pair.isEqual) return conflict.field ? 'Stays as it was.' : 'Stays, with changes inside.';
+  return pair.hasParts && !conflict.oneof ? difference(pair, {lines: LINES}) : yaml(value, LINES);
 }

@@ -1,7 +1,9 @@
 // The requests of a pending change: its dry runs, and its commit.
 import {asProblem, newest, Problem, send, withQuery} from './api.js';
 import {explained} from './bases.js';
-import {isAboutChildren, pathsOf} from './conflicts.js';
+import {idOf, isAboutChildren, storiesOf} from './conflict-sides.js';
+
+/** @import {Stories} from './conflict-sides.js' */
 
 const TRIES = 3;
 
@@ -9,7 +11,7 @@ const TRIES = 3;
  * The user's input to a change.
  * @typedef {object} Input
  * @property {string} message the message of the commit, which checks can read
- * @property {Map<string, Side>} chosen the sides that win the conflicts, by their paths
+ * @property {Map<string, Side>} chosen the sides that win the conflicts, by their ids
  */
 
 /**
@@ -17,25 +19,32 @@ const TRIES = 3;
  * @typedef {object} DryRun
  * @property {Conflict[]} conflicts all conflicts, also those that are decided
  * @property {Change[]} lists the changes of containers without keys if the change wins all conflicts
+ * @property {Map<string, Stories>} stories the commits behind the conflicts, by their ids
  * @property {Preview | null} result the change; null while a conflict is not decided
  */
 
-/** @type {(request: Write, more: Query) => Promise<Preview>} */
-const post = ({url, body}, more) => send('POST', withQuery(url, more), {body});
-
-/** @type {(conflicts: Conflict[], sideOf: (path: string) => Side | undefined) => string[]} */
-const taken = (conflicts, sideOf) => pathsOf(conflicts).map((path) => `${sideOf(path)}:${path}`);
+/**
+ * @param {Write} request
+ * @param {Query} more
+ * @param {Conflict[]} conflicts those to decide
+ * @param {(id: string) => Side | undefined} sideOf
+ * @returns {Promise<Preview>}
+ */
+function post({url, body}, more, conflicts = [], sideOf = () => undefined) {
+  const decisions = conflicts.map((one) => ({path: one.path, field: one.field, side: sideOf(idOf(one))}));
+  return send('POST', withQuery(url, more), {body: decisions.length ? {...Object(body), decisions} : body});
+}
 
 /**
  * Returns the request of a change for the newest commit.
  * @param {PendingChange} change
  * @param {string} message
- * @returns {Promise<Write>}
+ * @returns {Promise<Write & {head: string}>}
  */
 async function requestOf(change, message) {
   const head = await newest();
   const {url, body} = await change.request(head);
-  return {url: withQuery(url, {message, onto: change.sides && head}), body};
+  return {url: withQuery(url, {message, onto: change.sides && head}), body, head};
 }
 
 /**
@@ -46,7 +55,7 @@ async function requestOf(change, message) {
 async function listsOf(request, conflicts) {
   if (!conflicts.some(isAboutChildren)) return [];
   try {
-    const won = await post(request, {take: taken(conflicts, () => 'theirs'), dry_run: 'true'});
+    const won = await post(request, {dry_run: 'true'}, conflicts, () => 'theirs');
     return won.changes.filter(({kind}) => kind === 'LIST');
   } catch (problem) {
     if (asProblem(problem).isPassing) throw problem;
@@ -65,12 +74,14 @@ async function dryRuns(change, input, tries = TRIES) {
   const request = await requestOf(change, message);
   const open = await post(request, {dry_run: 'true'});
   const {conflicts} = open;
-  if (!conflicts.length) return {conflicts, lists: [], result: open};
-  const lists = await listsOf(request, conflicts);
-  // A choice also holds for the nodes below its path, so none is sent before each node has its own.
-  if (!conflicts.every(({path}) => chosen.has(path))) return {conflicts, lists, result: null};
-  const result = await post(request, {take: taken(conflicts, (path) => chosen.get(path)), dry_run: 'true'});
-  if (!result.conflicts.length) return {conflicts, lists, result};
+  if (!conflicts.length) return {conflicts, lists: [], stories: new Map(), result: open};
+  const [lists, stories] = await Promise.all([
+    listsOf(request, conflicts),
+    storiesOf(conflicts, request, request.head),
+  ]);
+  if (!conflicts.every((one) => chosen.has(idOf(one)))) return {conflicts, lists, stories, result: null};
+  const result = await post(request, {dry_run: 'true'}, conflicts, (id) => chosen.get(id));
+  if (!result.conflicts.length) return {conflicts, lists, stories, result};
   // Conflicts that are left come from a commit after the request was made.
   if (tries > 1) return dryRuns(change, input, tries - 1);
   throw new Problem(409, `Others keep changing ${result.conflicts[0].path}. Cancel, and try again later.`);
@@ -94,7 +105,4 @@ export const dryRun = (change, input) =>
  * @returns {Promise<Changes>}
  */
 export const commit = async (change, {message, chosen}, {conflicts, result}) =>
-  post(await requestOf(change, message), {
-    take: taken(conflicts, (path) => chosen.get(path)),
-    expect: result?.change_id,
-  });
+  post(await requestOf(change, message), {expect: result?.change_id}, conflicts, (id) => chosen.get(id));

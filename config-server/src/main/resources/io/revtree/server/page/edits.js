@@ -7,7 +7,7 @@ import * as places from './places.js';
 import {follow} from './positions.js';
 
 /** @type {[string, string]} */
-const SIDES = ['the other change', 'your change'];
+export const SIDES = ['the other change', 'your change'];
 
 /**
  * An edit of a place.
@@ -87,13 +87,15 @@ function put(fields, values, changed) {
  * @param {Seen} seen
  * @param {Values} values
  * @param {Values} changed
+ * @param {Partial<Pick<PendingChange, 'title' | 'action' | 'message'>>} texts replace the texts of an edit
  */
-export function edit(page, seen, values, changed) {
+export function edit(page, seen, values, changed, texts = {}) {
   const {path, fields} = seen.place;
   return preview(page, seen, put(fields, values, changed), {
     title: `Change ${places.title(path)}`,
     action: 'Save',
     message: `Set ${Object.keys(changed).join(', ')} of ${path}`,
+    ...texts,
   });
 }
 

@@ -1,118 +1,168 @@
 // The fields of a node, with who set each.
 import {html, nothing} from './lit/lit-html.js';
-import {get, ifFound} from './api.js';
 import * as edits from './edits.js';
-import {hasShifted} from './positions.js';
-import {stateAt} from './steps.js';
+import {foldable} from './folds.js';
+import {arrival} from './origins.js';
+import {isNested, stepsIn} from './outline.js';
+import {Pair} from './pairs.js';
+import {pointerOf} from './pointers.js';
+import {putBackButton, putBackFrom} from './put-back.js';
 import {commitLink, differing, shown, text} from './values.js';
+import {valueLines} from './yaml-lines.js';
+
+/** @import {Origins, Source} from './origins.js' */
+/** @import {Annotate} from './yaml-lines.js' */
 
 /**
- * How a field got its value.
- * @typedef {object} Origin
- * @property {Commit} commit the commit that set it
- * @property {Commit | null} merge the merge that brought it to this branch; null if it was set here
- * @property {Values | null} before the node on this branch before it had the value; null if there was none
+ * A node as it is shown.
+ * @typedef {object} ShownNode
+ * @property {Values} values the fields that are shown
+ * @property {Values | null} now the fields in the newest state; null if the node was removed, or has another position
+ * @property {Origins} origins
+ * @property {Values | null} previous the fields before the live change that has just come
  */
-
-/**
- * Returns the origins of a node's fields by their names. For a sub-message, it is that of the part that was set or cleared last.
- * @param {Place} place
- * @param {string} at
- * @returns {Promise<Map<string, Origin>>}
- */
-export async function originsOf(place, at) {
-  const {path} = place;
-  /** @type {(more: Query) => Promise<Record<string, Commit>>} */
-  const blame = async (more) => (await ifFound(get('/v1/blame', {path, at, ...more})))?.fields ?? {};
-  const here = await blame({first_parent: 'true', cleared: 'true'});
-  const authors = Object.values(here).some((commit) => commit.parents.length > 1) ? await blame({}) : here;
-  const oldestFirst = Object.keys(here).sort((one, other) => here[one].sequence - here[other].sequence);
-  const newestParts = new Map(oldestFirst.map((part) => [part.split('.')[0], part]));
-  return new Map(
-    await Promise.all(
-      [...newestParts].map(async ([name, part]) => {
-        const {
-          id,
-          parents: [parent],
-        } = here[part];
-        const commit = authors[part] ?? here[part];
-        const before = parent ? await stateAt(path, parent) : null;
-        const origin = {
-          commit,
-          merge: commit.id === id ? null : here[part],
-          before: before && (await hasShifted(place, parent, id)) ? null : before,
-        };
-        return /** @type {const} */ ([name, origin]);
-      }),
-    ),
-  );
-}
 
 /** @param {Field[]} some */
 const names = (some) => some.map((field) => field.name).join(', ');
 
-/** @param {Origin} origin */
+/** @param {Source} source */
 const setBy = ({commit, merge}) =>
   html`${commitLink(commit)}${merge ? html`<div class="merged">merged by ${commitLink(merge)}</div>` : nothing}`;
 
+/** @type {(one: Source | undefined, other: Source | undefined) => boolean} */
+const isSame = (one, other) => one?.commit.id === other?.commit.id;
+
+/** @type {(page: Page, node: ShownNode, field: Field) => boolean} */
+const isWritable = (page, {now}, field) => !!now && !field.key && !field.access && page.canWrite();
+
 /**
- * Shows the fields with who set each. A field can be put back to the value that this branch had before, or, in an earlier
- * state, to the value that it has there.
+ * Shows the button that gives a whole field the value that this branch had before, or, in an earlier state, the value that
+ * it has there.
  * @param {Page} page
  * @param {Seen} seen
- * @param {object} node
- * @param {Values} node.values the fields that are shown
- * @param {Values | null} node.now the fields in the newest state; null if the node was removed, or has another position
- * @param {Map<string, Origin>} node.origins
- * @param {string[]} node.changed the fields that a live change has just changed
+ * @param {ShownNode} node
+ * @param {Field} field
  */
-export function fields(page, seen, {values, now, origins, changed}) {
+function putBackField(page, seen, node, field) {
+  const {name} = field;
+  const {values, now, origins} = node;
+  const earlier = seen.at ? values : origins.fields.get(name)?.before;
+  if (!earlier || !now || !isWritable(page, node, field) || !differing(earlier, now).includes(name)) return nothing;
+  const old = text(earlier[name]);
+  const run = () => edits.putBack(page, seen, now, field, earlier);
+  return putBackButton(page, [name], run, old && old.length < 11 ? `Put back to ${old}` : undefined);
+}
+
+/**
+ * Shows the value that a field of an earlier state has now, if that is another.
+ * @param {ShownNode} node
+ * @param {string} name
+ */
+const valueNow = ({values, now}, name) =>
+  now && text(now[name]) !== text(values[name])
+    ? html` <small>${typeof now[name] === 'object' ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small>`
+    : nothing;
+
+/**
+ * Returns the additions to the lines of a nested field. A line names its commit only if that is not the one of the line that
+ * it belongs to: the oldest commit below that line. A folded line names the newest commit inside.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {ShownNode} node
+ * @param {Field} field
+ * @returns {Annotate}
+ */
+function annotations(page, seen, node, field) {
+  const {values, origins, previous} = node;
+  const {name} = field;
+  const last = origins.fields.get(name);
+  const all = origins.parts.get(pointerOf([name]));
+  // A removal leaves no line that could name it.
+  const top = all && isSame(all.newest, last) ? all.oldest : last;
+  const created =
+    [...origins.fields.values()].find(({before}) => !before) ??
+    (all?.oldest.commit.parents.length ? undefined : all?.oldest);
+  const fresh = new Set(
+    previous ? [...Pair.of(previous, values).at(name).differences()].map(({steps}) => pointerOf(steps)) : [],
+  );
+  /** @param {Step[]} steps */
+  const inherited = (steps) => {
+    for (let length = steps.length - 1; length > 1; length--) {
+      const sources = origins.parts.get(pointerOf(steps.slice(0, length)));
+      if (sources && sources.leaves > 1) return sources.oldest;
+    }
+    return top;
+  };
+  return ({steps, value}, isFolded) => {
+    const sources = origins.parts.get(pointerOf(steps));
+    const isTop = steps.length === 1;
+    const source = isTop && !isFolded ? top : isTop ? last : isFolded ? sources?.newest : sources?.oldest;
+    const isPassage = isNested(value) && !isFolded && sources?.leaves === 1;
+    const isNamed = isTop || (!isPassage && !isSame(source, inherited(steps)));
+    const parent = source && !isSame(source, created) ? arrival(source).parents[0] : undefined;
+    const canPutBack =
+      parent && !seen.at && isWritable(page, node, field) && !isPassage && isSame(sources?.oldest, sources?.newest);
+    const putBack = isTop
+      ? seen.at || isSame(source, last)
+        ? putBackField(page, seen, node, field)
+        : nothing
+      : canPutBack
+        ? putBackButton(page, steps, () => putBackFrom(page, seen, parent, steps))
+        : nothing;
+    return {
+      style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${fresh.has(pointerOf(steps)) ? 'flash' : ''}`,
+      note: isTop ? valueNow(node, name) : nothing,
+      side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>
+        <div class="do">${putBack}</div>`,
+    };
+  };
+}
+
+/**
+ * Shows the fields with who set each: a row for a plain value, and lines of YAML for a nested one.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {ShownNode} node
+ */
+export function fields(page, seen, node) {
+  const {values, origins, previous} = node;
   const stored = seen.place.fields.filter((field) => field.access !== 'REAL_TIME');
   if (!stored.length) return nothing;
+  const changed = previous ? differing(previous, values) : [];
   /** @param {Field} field */
   const isSet = (field) => values[field.name] !== undefined || changed.includes(field.name);
   const unset = stored.filter((field) => !isSet(field));
+  const isDeep = Object.values(values).some((value) => stepsIn(value).some((step) => isNested(value[step])));
   /** @param {Field} field */
-  const row = (field) => {
+  const nestedRow = (field) => {
     const {name} = field;
-    const origin = origins.get(name);
-    const earlier = seen.at ? values : origin?.before;
-    const old = text(earlier?.[name]);
-    const canPutBack =
-      earlier && now && !field.key && !field.access && page.canWrite() && differing(earlier, now).includes(name);
+    const annotate = annotations(page, seen, node, field);
+    const part = {value: values[name], steps: [name], id: '', depth: 0};
+    return html`<tr>
+      <td class="nested" colspan="4">
+        ${foldable(`${seen.place.path} ${name}`, (folds) => valueLines(folds, part, annotate))}
+      </td>
+    </tr>`;
+  };
+  /** @param {Field} field */
+  const plainRow = (field) => {
+    const {name} = field;
+    const origin = origins.fields.get(name);
     return html`<tr class="${changed.includes(name) ? 'flash' : ''} ${origin?.before ? '' : 'first'}">
       <th scope="row">${name}</th>
-      <td>
-        ${shown(values[name])}${
-          now && text(now[name]) !== text(values[name])
-            ? html` <small
-                >${typeof now[name] === 'object' ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small
-              >`
-            : nothing
-        }
+      <td class="plain">
+        ${shown(values[name])}${valueNow(node, name)}
+        <div class="slot"></div>
       </td>
       <td class="who">${origin ? setBy(origin) : nothing}</td>
-      <td class="do">
-        ${
-          canPutBack
-            ? html`<button
-                class="small"
-                aria-label="Put back ${name}"
-                title="Make ${name} ${old || 'unset'} again"
-                @click=${page.action(() => edits.putBack(page, seen, now, field, earlier))}
-              >
-                Put back${old && old.length < 11 ? ` to ${old}` : nothing}
-              </button>`
-            : nothing
-        }
-      </td>
+      <td class="do">${putBackField(page, seen, node, field)}</td>
     </tr>`;
   };
   return html`<div class="panel">
     ${
       unset.length === stored.length
         ? html`<p class="empty">Not set: ${names(unset)}</p>`
-        : html`<table class="fields">
+        : html`<table class="fields ${isDeep ? 'deep' : ''}">
             <thead>
               <tr>
                 <th>Field</th>
@@ -122,7 +172,7 @@ export function fields(page, seen, {values, now, origins, changed}) {
               </tr>
             </thead>
             <tbody>
-              ${stored.filter(isSet).map(row)}
+              ${stored.filter(isSet).map((field) => (isNested(values[field.name]) ? nestedRow(field) : plainRow(field)))}
             </tbody>
           </table>`
     }

@@ -1,10 +1,12 @@
 // Commits: one, and the list of all that changed a place.
 import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, withQuery} from './api.js';
+import {changes} from './changes.js';
 import {entered, submitted} from './dom.js';
 import * as places from './places.js';
+import {putBackOf} from './put-back.js';
 import {summary} from './steps.js';
-import {changes, commitLink, exactTime, firstLine, time} from './values.js';
+import {commitLink, exactTime, firstLine, time} from './values.js';
 
 /** How many changes of each commit are read for its summary. */
 const CHANGES = 20;
@@ -48,7 +50,7 @@ export async function commitView(page, url) {
       ${rest ? html`<p class="value">${rest}</p>` : nothing}
       ${
         commit.changes
-          ? changes(commit.changes, commit.change_count)
+          ? changes(commit.changes, commit.change_count, {actionOf: putBackOf(page, commit)})
           : html`<p class="panel empty">
               ${
                 commit.parents.length

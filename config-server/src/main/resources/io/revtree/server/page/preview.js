@@ -1,6 +1,7 @@
 // The dialog that shows a change before it is made, asks for a message, and decides conflicts.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem} from './api.js';
+import {idOf} from './conflict-sides.js';
 import {choices} from './conflicts.js';
 import {element, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
@@ -76,10 +77,11 @@ export async function preview(page, change) {
     waiting--;
     draw();
   };
-  /** @type {(path: string, side: Side) => void} */
-  const choose = (path, side) => {
-    chosen.set(path, side);
-    attempt(refresh);
+  /** @type {(ids: string[], side: Side) => void} */
+  const choose = (ids, side) => {
+    for (const id of ids) chosen.set(id, side);
+    draw();
+    if (shown.conflicts.every((one) => chosen.has(idOf(one)))) attempt(refresh);
   };
   /** @param {Event} event */
   const submit = (event) => {
@@ -88,7 +90,7 @@ export async function preview(page, change) {
   };
 
   const view = () => {
-    const {result, conflicts, lists} = shown;
+    const {result, conflicts} = shown;
     const canCommit = result?.change_id && result.change_count && !isRefused();
     return html`<form @submit=${submit}>
       <h1 id="preview-title">${change.title}</h1>
@@ -97,7 +99,7 @@ export async function preview(page, change) {
         ${result?.undone ? takenBack(result.undone) : nothing}
         ${
           change.sides && conflicts.length
-            ? html`${choices(conflicts, lists, change.sides, chosen, choose)}
+            ? html`${choices(shown, change.sides, chosen, choose)}
                 <h2>The change</h2>`
             : nothing
         }

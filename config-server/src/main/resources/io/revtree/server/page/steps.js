@@ -1,16 +1,21 @@
 // The history of a node: what each commit changed in its fields.
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
+import {pairOf} from './changes.js';
 import {toJson} from './json.js';
+import {isNested, nameOf, summaryOf} from './outline.js';
+import {Pair} from './pairs.js';
 import * as places from './places.js';
-import {commitLink, differing, text} from './values.js';
-
-/** @typedef {[name: string, from: unknown, to: unknown]} Difference */
+import {label, shortLabel, valueAt} from './pointers.js';
+import {commitLink, text} from './values.js';
 
 const STATES = 1000;
 
 /** Greatest number of changes in the summary of a commit. */
 const SUMMARY = 3;
+
+/** Greatest number of values that a commit in the history of a node shows. */
+const STEPS = 6;
 
 /**
  * States of nodes at commits, which never change.
@@ -47,27 +52,28 @@ export async function statesOf(path, commits, which) {
 }
 
 /**
- * Returns what differs between two messages, as names with the values before and after; those in maps one by one.
- * @param {Values} before
- * @param {Values} after
- * @returns {Difference[]}
+ * Shows a part that differs in a line: the end of its position, and its values.
+ * @param {Pair} pair
+ * @param {Values | null | undefined} node the later state of its node
  */
-function differences(before, after, prefix = '') {
+function step({before, after, oldSteps, steps, isMoved}, node) {
+  const position = after === undefined ? oldSteps : steps;
+  const inList = steps.findLastIndex((one) => typeof one === 'number') + 1;
+  const element = inList && inList < steps.length ? nameOf(valueAt(node, steps.slice(0, inList))) : '';
+  const name = html`<span title=${label(position)}>${shortLabel(position)}</span
+    >${element && element !== text(after) ? html` (<bdi>${element}</bdi>)` : nothing}`;
+  if (isMoved) return html`${name} <bdi class="value">${nameOf(after)}</bdi> moved from #${oldSteps.at(-1)}`;
   /** @param {unknown} value */
-  const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
-  return differing(before, after).flatMap((name) => {
-    const [from, to] = [before[name], after[name]];
-    return isObject(from ?? to) && isObject(to ?? from)
-      ? differences(from ?? {}, to ?? {}, `${prefix}${name}.`)
-      : [[prefix + name, from, to]];
-  });
-}
-
-/** @param {Difference} difference */
-function step([name, from, to]) {
-  /** @param {unknown} value */
-  const side = (value) => (value === undefined ? 'unset' : (text(from) !== text(to) && text(value)) || toJson(value));
-  return html`${name} <del>${side(from)}</del> → <ins>${side(to)}</ins>`;
+  const side = (value) =>
+    value === undefined
+      ? 'unset'
+      : isNested(value)
+        ? (typeof position.at(-1) === 'number' && nameOf(value)) || summaryOf(value)
+        : (text(before) !== text(after) && text(value)) || toJson(value);
+  const isWhole = typeof position.at(-1) === 'number' || isNested(before ?? after);
+  if (isWhole && before === undefined) return html`${name} added <ins>${side(after)}</ins>`;
+  if (isWhole && after === undefined) return html`${name} removed <del>${side(before)}</del>`;
+  return html`${name} <del>${side(before)}</del> → <ins>${side(after)}</ins>`;
 }
 
 /**
@@ -78,9 +84,19 @@ export function summary(changes) {
   const whole = changes.filter(({kind}) => kind === 'ADD' || kind === 'REMOVE').map(({path}) => `${path}/`);
   const tops = changes.filter(({path}) => !whole.some((above) => path.startsWith(above)));
   /** @param {Change} change */
-  const line = ({path, kind, before, after}) => {
-    const [first, ...more] = kind === 'UPDATE' ? differences(before ?? {}, after ?? {}) : [];
-    const what = kind === 'ADD' ? 'added' : kind === 'REMOVE' ? 'removed' : first ? step(first) : 'changed';
+  const line = (change) => {
+    const {path, kind} = change;
+    const [first, ...more] = kind === 'UPDATE' || kind === 'LIST' ? pairOf(change).differences() : [];
+    const what =
+      kind === 'ADD'
+        ? 'added'
+        : kind === 'REMOVE'
+          ? 'removed'
+          : first
+            ? step(first, change.after)
+            : change.leaves?.length
+              ? 'encoded differently'
+              : 'changed';
     return html`<li>
       <a href=${places.href(path)}><bdi>${path === '/' ? 'tree' : path}</bdi></a>
       ${what}${more.length ? ` and ${more.length} more` : nothing}
@@ -101,10 +117,19 @@ export function summary(changes) {
  * @param {Map<string, Values | null>} after
  */
 export function steps(path, log, before, after) {
-  /** @param {Commit} commit */
+  /** @param {Commit & Partial<Changes>} commit */
   const entry = (commit) => {
     const [old, now] = [before.get(commit.id), after.get(commit.id)];
-    const changed = old && now ? differences(old, now) : [];
+    const changed =
+      old && now
+        ? [
+            ...Pair.of(
+              old,
+              now,
+              commit.changes?.find((change) => change.path === path),
+            ).differences(),
+          ]
+        : [];
     return html`<li>
       ${commitLink(commit)}
       <a class="then" href=${places.href(path, commit.id)} aria-label="State at ${commit.id.slice(0, 12)}"
@@ -113,7 +138,7 @@ export function steps(path, log, before, after) {
       ${
         changed.length
           ? html`<ul class="steps">
-              ${changed.map((one) => html`<li>${step(one)}</li>`)}
+              ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, now)}</li>`)}${changed.length > STEPS ? html`<li>and ${(changed.length - STEPS).toLocaleString('en')} more</li>` : nothing}
             </ul>`
           : nothing
       }

@@ -5,12 +5,13 @@ import * as places from './places.js';
 import * as edits from './edits.js';
 import {tagsOf} from './bases.js';
 import {container} from './container.js';
-import {fields, originsOf} from './fields.js';
+import {fields} from './fields.js';
 import {form} from './form.js';
 import {commitAt, crumbs, past} from './heading.js';
+import {originsOf} from './origins.js';
 import {hasShifted} from './positions.js';
 import {stateAt, statesOf, steps} from './steps.js';
-import {commitLink, differing} from './values.js';
+import {commitLink} from './values.js';
 
 const HISTORY = 6;
 
@@ -49,7 +50,7 @@ async function node(page, url, seen, isUpdate) {
     stateAt(path, head),
     at ? ifFound(get('/v1/tree', {path, at})) : null,
     originsOf(place, at || head),
-    get('/v1/log', {path, at: at || head, limit: HISTORY}),
+    get('/v1/log', {path, at: at || head, limit: HISTORY, changes: 1}),
   ]);
   const values = at ? then : now;
   if (!values) return null;
@@ -59,7 +60,7 @@ async function node(page, url, seen, isUpdate) {
   ]);
 
   const isShifted = commit && (await hasShifted(place, commit.id, head));
-  const changed = isUpdate && last.path === path ? differing(last.values, values) : [];
+  const previous = isUpdate && last.path === path ? last.values : null;
   last = {path, values};
   const editable = place.fields.filter((field) => !field.key && !field.access);
   const isEdited = !at && url.searchParams.has('edit') && page.canWrite();
@@ -102,7 +103,7 @@ async function node(page, url, seen, isUpdate) {
     ${
       isEdited
         ? form(page, editable, values, places.href(path), save)
-        : fields(page, seen, {values, now: isShifted ? null : now, origins, changed})
+        : fields(page, seen, {values, now: isShifted ? null : now, origins, previous})
     }
     ${children(seen)}
     <div class="section">

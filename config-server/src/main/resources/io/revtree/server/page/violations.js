@@ -1,6 +1,6 @@
 // The violations that checks have found in a change.
 import {html, nothing} from './lit/lit-html.js';
-import {changedFields, changes} from './values.js';
+import {changedFields, changes} from './changes.js';
 
 /**
  * Returns whether a violation is about a field of its node, or about a part of that field.

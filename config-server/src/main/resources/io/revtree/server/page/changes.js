@@ -1,0 +1,126 @@
+// The changes of a commit, a comparison or a preview: a card for each node.
+import {html, nothing} from './lit/lit-html.js';
+import {difference} from './difference.js';
+import {isNested} from './outline.js';
+import {Pair} from './pairs.js';
+import * as places from './places.js';
+import {shown} from './values.js';
+
+const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'changed'};
+
+/** How many lines of nested values all changes together unfold at first, and each at least. */
+const LINES = 300;
+const LINES_MIN = 1;
+
+/**
+ * @typedef {object} Options
+ * @property {boolean} [isLinked] false where a link to the place would leave what the user is doing
+ * @property {(change: Change, field: string) => unknown} [noteOf] returns the content below a field, or nothing
+ * @property {(change: Change, pair: Pair) => unknown} [actionOf] returns the button of a part that differs
+ */
+
+/**
+ * Shows changes, each with the values before and after.
+ * @param {Change[]} list
+ * @param {number} count
+ * @param {Options} options
+ */
+export function changes(list, count = list.length, options = {}) {
+  if (!list.length) return html`<p class="empty panel">There is no difference.</p>`;
+  const lines = Math.max(LINES_MIN, LINES / list.length);
+  /** @param {Change} change */
+  const card = (change) =>
+    html`<li class=${KINDS[change.kind]}>
+      <div class="place">
+        <span class="kind">${KINDS[change.kind]}</span> ${
+          options.isLinked === false
+            ? html`<bdi>${change.path}</bdi>`
+            : html`<a href=${places.href(change.path)}>${change.path}</a>`
+        }
+      </div>
+      ${fields(change, lines, options)}${reencodings(change)}
+    </li>`;
+  return html`<ol class="changes">
+      ${list.map(card)}
+    </ol>
+    ${
+      count > list.length
+        ? html`<p class="note">… and ${(count - list.length).toLocaleString('en')} more changes.</p>`
+        : nothing
+    }`;
+}
+
+/**
+ * Returns the names of the fields that are shown for a change.
+ * @param {Change} change
+ */
+export const changedFields = ({kind, fields, before, after}) =>
+  kind === 'UPDATE' || kind === 'LIST'
+    ? [...new Set(fields.map((field) => field.split('.')[0]))]
+    : Object.keys(after ?? before ?? {});
+
+/**
+ * Returns both states of a change. A container without children is an empty list.
+ * @param {Change} change
+ */
+export function pairOf(change) {
+  const empty = change.kind === 'LIST' ? {[change.fields[0]]: []} : {};
+  return Pair.of({...empty, ...change.before}, {...empty, ...change.after}, change);
+}
+
+/**
+ * @param {Change} change
+ * @param {number} lines
+ * @param {Options} options
+ */
+function fields(change, lines, {noteOf, actionOf}) {
+  const {kind} = change;
+  const isEdit = kind === 'UPDATE' || kind === 'LIST';
+  const action = isEdit && actionOf ? (/** @type {Pair} */ pair) => actionOf(change, pair) : undefined;
+  const columns = 2 + Number(isEdit) + Number(!!action);
+  const whole = pairOf(change);
+  /** @param {Pair} pair */
+  const cells = (pair) =>
+    isNested(pair.before) || isNested(pair.after)
+      ? html`<td class="nested" colspan=${columns}>${difference(pair, {lines, actionOf: action})}</td>`
+      : html`<th scope="row">${pair.steps[0]}</th>
+          ${kind === 'ADD' ? nothing : html`<td class="before">${shown(pair.before, pair.after)}</td>`}
+          ${kind === 'REMOVE' ? nothing : html`<td class="after">${shown(pair.after, pair.before)}</td>`}
+          ${action ? html`<td class="do">${action(pair)}</td>` : nothing}`;
+  /** @param {string} name */
+  const row = (name) => {
+    const pair = whole.at(name);
+    const note = noteOf?.(change, name) ?? nothing;
+    return html`${
+      pair.isEqual && change.leaves?.length
+        ? nothing
+        : html`<tr>
+            ${cells(pair)}
+          </tr>`
+    }${
+      note === nothing
+        ? nothing
+        : html`<tr class="remark">
+            <td colspan=${columns}>${note}</td>
+          </tr>`
+    }`;
+  };
+  return html`<table>
+    <tbody>
+      ${changedFields(change).map(row)}
+    </tbody>
+  </table>`;
+}
+
+/**
+ * Names the values whose bytes differ while their JSON does not.
+ * @param {Change} change
+ */
+function reencodings({leaves = []}) {
+  const [first, ...more] = leaves.filter(({kind}) => kind === 'REENCODED');
+  if (!first) return nothing;
+  return html`<p class="empty reencoded">
+    Same value, encoded differently:
+    <code>${first.field || 'the node'}</code>${more.length ? ` and ${more.length} more` : nothing}
+  </p>`;
+}

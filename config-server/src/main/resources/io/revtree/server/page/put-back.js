@@ -1,0 +1,157 @@
+// Putting one part of a nested value back. Elements may have come, gone or moved since, so the part is followed through the
+// difference between the two states, and nothing else changes.
+import {html} from './lit/lit-html.js';
+import {get, newest, Problem} from './api.js';
+import {tagsOf} from './bases.js';
+import {pairOf} from './changes.js';
+import * as edits from './edits.js';
+import {Pair} from './pairs.js';
+import * as places from './places.js';
+import {label, shortLabel, withValue} from './pointers.js';
+import {hasShifted} from './positions.js';
+import {stateAt} from './steps.js';
+
+/**
+ * Shows the button that puts a part back.
+ * @type {(page: Page, steps: Step[], run: () => Promise<unknown>, text?: string) => unknown}
+ */
+export const putBackButton = (page, steps, run, text = 'Put back') =>
+  html`<button type="button" class="small" aria-label="Put back ${label(steps)}" @click=${page.action(run)}>
+    ${text}
+  </button>`;
+
+/**
+ * Returns the change of a node, or of a container without keys, between two states. It precedes those of its descendants.
+ * @type {(path: string, from: string, to: string) => Promise<Change | undefined>}
+ */
+const changeOf = async (path, from, to) =>
+  /** @type {Changes} */ (await get('/v1/diff', {from, to, path: path === '/' ? '' : path, limit: 1})).changes.find(
+    (change) => change.path === path,
+  );
+
+/**
+ * Returns the part of a pair that has a step in one of the states.
+ * @type {(pair: Pair, step: Step, state: 'before' | 'after') => Pair | undefined}
+ */
+const partAt = (pair, step, state) =>
+  typeof step === 'string'
+    ? pair.at(step)
+    : pair.parts.find(
+        (part) => part[state] !== undefined && (state === 'after' ? part.steps : part.oldSteps).at(-1) === step,
+      );
+
+/** @type {(steps: Step[], path: string) => Pick<PendingChange, 'title' | 'action' | 'message'>} */
+const texts = (steps, path) => ({
+  title: `Put ${shortLabel(steps)} back`,
+  action: 'Put back',
+  message: `Put ${shortLabel(steps).replace('…', '')} of ${path} back`,
+});
+
+/**
+ * Previews the value that a part of a node had in an earlier state.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {string} earlier the commit of that state
+ * @param {Step[]} steps the position of the part in the state that the user sees: the newest, or else the earlier one
+ */
+export async function putBackFrom(page, seen, earlier, steps) {
+  const {place, head} = seen;
+  const [then, now, change, isShifted] = await Promise.all([
+    stateAt(place.path, earlier),
+    stateAt(place.path, head),
+    changeOf(place.path, earlier, head),
+    hasShifted(place, earlier, head),
+  ]);
+  if (!then || !now || isShifted)
+    throw new Problem(409, `${shortLabel(steps)} has no earlier value: the node was new.`);
+  let pair = Pair.of(then, now, change);
+  // An element that was new goes as a whole.
+  for (const step of steps) pair = (pair.hasParts || !pair.steps.length ? partAt(pair, step, 'after') : null) ?? pair;
+  const [name] = steps;
+  return edits.edit(
+    page,
+    seen,
+    now,
+    {[name]: withValue(now, pair.steps, pair.before)[name]},
+    texts(pair.steps, place.path),
+  );
+}
+
+/**
+ * Returns the newest values with one difference of a commit taken back.
+ * @param {Pair} since the values in that commit, and the newest ones
+ * @param {Pair} part
+ */
+function reverted(since, {steps, before, after, home}) {
+  const gone = new Problem(
+    409,
+    `${shortLabel(steps)} was removed or replaced by a later commit, so it cannot be put back.`,
+  );
+  /** @type {Pair | undefined} */
+  let owner = since;
+  for (const step of steps.slice(0, -1)) {
+    owner = partAt(owner, step, 'before');
+    if (!owner || !(owner.hasParts || owner.isEqual)) throw gone;
+  }
+  const step = steps[steps.length - 1];
+  if (typeof step === 'string') return withValue(since.after, [...owner.steps, step], before);
+  /** @param {number} index */
+  const placeOf = (index) => Number(partAt(owner, index, 'before')?.steps.at(-1) ?? owner.after.length);
+  if (after === undefined) return withValue(since.after, owner.steps, owner.after.toSpliced(placeOf(step), 0, before));
+  const element = partAt(owner, step, 'before');
+  if (element?.after === undefined) throw gone;
+  if (home === undefined) return withValue(since.after, element.steps, before);
+  const [from, to] = [placeOf(step), placeOf(home)];
+  return withValue(
+    since.after,
+    owner.steps,
+    owner.after.toSpliced(from, 1).toSpliced(to > from ? to - 1 : to, 0, element.after),
+  );
+}
+
+/**
+ * Previews the newest state without one difference of a commit.
+ * @param {Page} page
+ * @param {Commit} commit
+ * @param {Change} change
+ * @param {Pair} part
+ */
+async function takeBack(page, commit, change, part) {
+  const {path} = change;
+  const head = await newest();
+  const later = await changeOf(path, commit.id, head);
+  if (later?.kind === 'REMOVE') throw new Problem(409, `${path} was removed by a later commit. Bring it back first.`);
+  const since = pairOf(later ?? {...change, before: change.after, leaves: [], leaf_count: 0});
+  const values = reverted(since, part);
+  const [name] = part.steps;
+  if (change.kind === 'LIST') {
+    const edit = {op: 'replace', path, value: values[name]};
+    return page.preview({
+      ...texts(part.steps, places.above(path)),
+      sides: edits.SIDES,
+      request: () => ({url: '/v1/commits', body: {base: head, edits: [edit]}}),
+    });
+  }
+  /** @type {Place} */
+  const place = await get('/v1/schema', {path, at: head});
+  const seen = {place, at: '', commit: null, head, tags: await tagsOf(place, head)};
+  return edits.edit(page, seen, since.after, {[name]: values[name]}, texts(part.steps, path));
+}
+
+/** @param {Pair} part */
+function verbOf({before, after, steps, isMoved}) {
+  if (isMoved) return 'Move back';
+  if (typeof steps.at(-1) !== 'number') return 'Put back';
+  return before === undefined ? 'Take out' : after === undefined ? 'Bring back' : 'Put back';
+}
+
+/**
+ * Returns the buttons for the differences of a commit; undefined for a user who cannot write.
+ * @param {Page} page
+ * @param {Commit} commit
+ * @returns {((change: Change, part: Pair) => unknown) | undefined}
+ */
+export const putBackOf = (page, commit) =>
+  page.canWrite()
+    ? (change, part) => putBackButton(page, part.steps, () => takeBack(page, commit, change, part), verbOf(part))
+    : undefined;
