@@ -46,7 +46,7 @@ class PageConcurrencyIT {
             colleaguePatches(DEVICE, "{\"labels\": {\"theirs\": \"2\"}, \"vlan\": 44}");
             browser.preview();
 
-            assertThat(browser.find("dialog .pairs").getText())
+            assertThat(browser.find("dialog .conflict").getText())
                     .contains("44", "43")
                     .doesNotContain("labels");
             assertThat(browser.find("dialog button.main").isEnabled()).isFalse();
@@ -98,7 +98,7 @@ class PageConcurrencyIT {
             browser.go(DEVICE + "?at=main~1");
             colleaguePatches(DEVICE, "{\"vlan\": 13, \"model\": \"G5\"}");
             browser.find("button[aria-label='Put back vlan']").click();
-            assertThat(browser.find("dialog .pairs").getText()).contains("13", "7");
+            assertThat(browser.find("dialog .conflict").getText()).contains("13", "7");
             browser.find("dialog button", "Cancel").click();
 
             browser.find("button", "Make it like this").click();
@@ -176,9 +176,12 @@ class PageConcurrencyIT {
             colleaguePatches("/tree/notes/0", "{\"text\": \"again\"}");
             network.root.add("/notes", Note.newBuilder().setText("added").build());
             browser.preview();
-            List<WebElement> sides = browser.all("dialog .pairs td");
-            assertThat(sides.get(0).getText()).contains("again", "added");
-            assertThat(sides.get(1).getText()).contains("myself", "theirs").doesNotContain("added");
+            assertThat(browser.all("dialog .theirs .minus .value"))
+                    .map(WebElement::getText)
+                    .contains("again", "added");
+            assertThat(browser.all("dialog .theirs .plus .value"))
+                    .map(WebElement::getText)
+                    .contains("myself", "theirs");
         }
     }
 

@@ -100,9 +100,8 @@ class PageFormsIT {
             site.patch("/v1/tree/cables/a", "{\"socket\": \"theirs\"}");
             browser.preview();
 
-            assertThat(browser.all("dialog .pairs tbody tr"))
-                    .map(WebElement::getText)
-                    .containsExactly("url not set mine", "socket theirs not set");
+            assertThat(browser.find("dialog .ours").getText()).contains("socket", "theirs");
+            assertThat(browser.find("dialog .theirs").getText()).contains("url", "mine");
         }
     }
 
@@ -164,7 +163,7 @@ class PageFormsIT {
             browser.find("main a", "Edit");
             browser.forward();
             browser.preview();
-            assertThat(browser.find("dialog .pairs").getText()).contains("13", "12");
+            assertThat(browser.find("dialog .conflict").getText()).contains("13", "12");
         }
     }
 }

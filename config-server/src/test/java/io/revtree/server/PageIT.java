@@ -471,7 +471,7 @@ class PageIT {
             browser.find("dialog button.main").click();
 
             assertThat(browser.find("dialog .problem").getText()).contains("in the meantime");
-            assertThat(browser.find("dialog .pairs", "14").getText()).contains("300");
+            assertThat(browser.find("dialog .conflict", "14").getText()).contains("300");
             browser.find("dialog .changes > li", "olt-02")
                     .findElement(By.tagName("input"))
                     .click();

@@ -58,6 +58,29 @@ class PagePicturesIT {
         }
     }
 
+    @Test
+    void picturesShowNestedValuesAndTheirDifferences() throws IOException {
+        try (ServedNetwork gateway = GatewayTree.serve();
+                Browser browser = Browser.open(gateway.server, false)) {
+            ConfigRoot root = gateway.root;
+            GatewayTree.commit(root, "Anna", "Import the gateway", "public", "/api api", "/shop shop", "/ web");
+            String commit = GatewayTree.commit(
+                    root,
+                    "night shift",
+                    "Send the shop to the canary",
+                    "public",
+                    "/api api",
+                    "/shop shop-canary",
+                    "/ web");
+            browser.resize(1100, 640);
+            browser.go(commit);
+            take(browser, "difference.png");
+            browser.resize(1100, 960);
+            browser.go("/tree/listeners/public");
+            take(browser, "nested.png");
+        }
+    }
+
     private void makeHistory(ConfigRoot root) {
         edit(
                 root,
