@@ -388,6 +388,19 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Counts the commits by which a revision is ahead of another one and behind it. The cost is bounded, however long
+     * history is.
+     *
+     * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
+     * @param base the revision that it is compared with
+     * @return the numbers, and whether each is exact
+     * @throws RevisionNotFoundException if one of them does not exist
+     */
+    public Divergence divergence(String revision, String base) {
+        return history().divergence(revision, base);
+    }
+
+    /**
      * Sets a tag on the newest commit of this branch. An existing tag of this name is moved.
      *
      * @param name the name of the tag

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One page of a log. A page of a search by author or time ends after {@value #SEARCHED_MAX} commits of history, so it can
+ * One page of a log. A page of a search by author, time or message ends after {@value #SEARCHED_MAX} commits of history, so it can
  * be short or empty although another page follows.
  *
  * @param commits the selected commits, newest first
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogPage(List<Commit> commits, @Nullable Commit next) {
 
-    /** Number of commits that one page searches by author or time. */
+    /** Number of commits that one page searches by author, time or message. */
     public static final int SEARCHED_MAX = 20_000;
 
     /** Copies the list of commits. */

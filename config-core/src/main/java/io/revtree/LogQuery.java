@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A selection of the commits of a log, by path, author and time. A commit must meet all conditions. Immutable.
+ * A selection of the commits of a log, by path, author, time and message. A commit must meet all conditions. Immutable.
  *
  * <pre>{@code
  * root.log(LogQuery.ALL.withPath("/devices/olt-01").withAuthors("anna").withSince(monday))
@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  *     {@code ^} stands for the beginning of the author and a trailing {@code $} for the end; no other character is special
  * @param since the earliest time of a commit, inclusive; null for no limit
  * @param until the latest time of a commit, inclusive; null for no limit
+ * @param message a text that the message must contain, in upper or lower case; null for any message
  */
 public record LogQuery(
         @Nullable String path,
         List<String> authors,
         @Nullable Instant since,
-        @Nullable Instant until) {
+        @Nullable Instant until,
+        @Nullable String message) {
 
     /** The query that selects every commit. */
     public static final LogQuery ALL = new LogQuery(null, List.of(), null, null);
@@ -32,13 +34,25 @@ public record LogQuery(
     }
 
     /**
+     * Creates a query for commits with any message.
+     *
+     * @param path the place that a commit must have changed; null for any change
+     * @param authors texts of which the author must contain one; empty for all authors
+     * @param since the earliest time of a commit; null for no limit
+     * @param until the latest time of a commit; null for no limit
+     */
+    public LogQuery(@Nullable String path, List<String> authors, @Nullable Instant since, @Nullable Instant until) {
+        this(path, authors, since, until, null);
+    }
+
+    /**
      * Returns this query for the commits that changed a place.
      *
      * @param place the path of a node or a container; null for any change
      * @return the changed query
      */
     public LogQuery withPath(@Nullable String place) {
-        return new LogQuery(place, authors, since, until);
+        return new LogQuery(place, authors, since, until, message);
     }
 
     /**
@@ -48,7 +62,7 @@ public record LogQuery(
      * @return the changed query
      */
     public LogQuery withAuthors(String... parts) {
-        return new LogQuery(path, List.of(parts), since, until);
+        return new LogQuery(path, List.of(parts), since, until, message);
     }
 
     /**
@@ -58,7 +72,7 @@ public record LogQuery(
      * @return the changed query
      */
     public LogQuery withSince(@Nullable Instant time) {
-        return new LogQuery(path, authors, time, until);
+        return new LogQuery(path, authors, time, until, message);
     }
 
     /**
@@ -68,6 +82,16 @@ public record LogQuery(
      * @return the changed query
      */
     public LogQuery withUntil(@Nullable Instant time) {
-        return new LogQuery(path, authors, since, time);
+        return new LogQuery(path, authors, since, time, message);
+    }
+
+    /**
+     * Returns this query for the commits whose message contains a text, in upper or lower case.
+     *
+     * @param part the text, in which no character is special; null for any message
+     * @return the changed query
+     */
+    public LogQuery withMessage(@Nullable String part) {
+        return new LogQuery(path, authors, since, until, part);
     }
 }

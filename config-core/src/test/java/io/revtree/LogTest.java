@@ -67,6 +67,18 @@ class LogTest {
     }
 
     @Test
+    void aQuerySelectsByAPartOfTheMessageInAnyCase() {
+        for (String message : List.of("Ticket 12: new version", "Tidy up", "For TICKET 12.*")) {
+            root.with(CommitOptions.standard().message(message)).update("/", version(message));
+        }
+
+        assertThat(root.log(LogQuery.ALL.withMessage("ticket 12").withAuthors("alice"))
+                        .map(Commit::message))
+                .containsExactly("For TICKET 12.*", "Ticket 12: new version");
+        assertThat(root.log(LogQuery.ALL.withMessage("12.*"))).hasSize(1);
+    }
+
+    @Test
     void aQuerySelectsWhatAFilterOfTheWholeLogSelectsAlsoInPagesAndAfterAPrune() {
         Random random = new Random(7);
         Instant start = clock.now;

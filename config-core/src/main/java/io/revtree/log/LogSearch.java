@@ -93,7 +93,7 @@ public final class LogSearch {
 
     /** Returns the first commit that a page leaves to the next one; null if the page may search to the end. */
     private @Nullable CommitObject endOfPage(CommitObject first, int limit) {
-        boolean isEveryCommitSelected = path == null && query.authors().isEmpty();
+        boolean isEveryCommitSelected = path == null && query.authors().isEmpty() && query.message() == null;
         // Clients that ask for a path alone rely on full pages.
         boolean isPathAlone = query.withPath(null).equals(LogQuery.ALL);
         long last = first.sequence() - Math.max(LogPage.SEARCHED_MAX, limit);
@@ -123,7 +123,7 @@ public final class LogSearch {
         long endSequence = end == null ? -1 : end.sequence();
         return candidates(first, oldestMicros)
                 .takeWhile(commit -> commit.time() >= oldestMicros && commit.sequence() > endSequence)
-                .filter(byAuthor())
+                .filter(byAuthor().and(byMessage()))
                 .map(CommitObject::commit);
     }
 
@@ -131,6 +131,15 @@ public final class LogSearch {
         return path == null
                 ? commits.firstParents(first)
                 : new PathLog(repository, index, path).of(first, tree, oldestMicros);
+    }
+
+    private Predicate<CommitObject> byMessage() {
+        String given = query.message();
+        if (given == null) {
+            return commit -> true;
+        }
+        String part = given.toLowerCase(Locale.ROOT);
+        return commit -> commit.message().toLowerCase(Locale.ROOT).contains(part);
     }
 
     private Predicate<CommitObject> byAuthor() {

@@ -1,11 +1,13 @@
 package io.revtree.repository;
 
 import io.revtree.Commit;
+import io.revtree.Divergence;
 import io.revtree.NoCommonAncestorException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.TransactionId;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
+import io.revtree.history.DivergenceCount;
 import io.revtree.history.HistoryCuts;
 import io.revtree.history.MergeBases;
 import java.time.Instant;
@@ -48,6 +50,12 @@ public final class HistorySearch {
                     one + " and " + other + " have no commit in common that is still kept; compare them directly");
         }
         return bases.get(0).commit();
+    }
+
+    /** Counts the commits by which a revision is ahead of another one and behind it. */
+    public Divergence divergence(String revision, String base) {
+        return new DivergenceCount(keptCommits())
+                .of(repository.find(revision), repository.find(base), Divergence.COUNTED_MAX);
     }
 
     /** Returns whether the commit of a transaction is on any branch. */

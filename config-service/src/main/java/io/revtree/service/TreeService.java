@@ -7,6 +7,7 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
 import io.revtree.LeafChange;
+import io.revtree.Divergence;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
 import io.revtree.json.JsonCodec;
@@ -81,6 +82,9 @@ public interface TreeService {
     /** Returns the commit of one tag or branch; null if there is none with this name. */
     @Nullable
     Commit ref(RefKind kind, String name);
+
+    /** Counts the commits by which a revision is ahead of another one and behind it. */
+    Divergence divergence(String revision, String base);
 
     /** Returns the deleted branches that can be brought back. */
     List<DeletedBranch> deletedBranches();

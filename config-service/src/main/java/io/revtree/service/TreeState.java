@@ -14,6 +14,7 @@ import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
+import io.revtree.service.request.TextSearch;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -67,6 +68,13 @@ public interface TreeState {
      * @throws RequestException if no type that the pattern can match has the fields, or can have the values
      */
     Stream<FoundNode> find(Search search);
+
+    /**
+     * Returns one part of a search for a text in keys and values. The work of a call is bounded.
+     *
+     * @param limit the greatest number of matches
+     */
+    TextMatches search(TextSearch search, int limit);
 
     /** Returns the commits that a query selects among this one and its first parents, newest first. */
     Stream<Commit> log(LogQuery query);

@@ -14,9 +14,11 @@ import io.revtree.Schema;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
+import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
+import io.revtree.service.request.TextSearch;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -161,6 +163,26 @@ class RemoteState implements TreeState {
     }
 
     @Override
+    public TextMatches search(TextSearch search, int limit) {
+        return connection.json(
+                read("search", search.path())
+                        .with("text", search.text())
+                        .with("after", search.after())
+                        .with("limit", limit),
+                part -> new TextMatches(
+                        Answers.list(
+                                part,
+                                "items",
+                                item -> new TextMatches.Match(
+                                        Answers.text(item, "path"),
+                                        Answers.text(item, "field"),
+                                        Answers.text(item, "value"),
+                                        (int) Answers.number(item, "count"))),
+                        (int) Answers.number(part, "searched"),
+                        part.has("after") ? Answers.text(part, "after") : null));
+    }
+
+    @Override
     public Stream<Commit> log(LogQuery query) {
         return pages(
                 (@Nullable JsonObject before, @Nullable Commit last) ->
@@ -180,7 +202,8 @@ class RemoteState implements TreeState {
                 .with("at", at)
                 .withEach("author", query.authors())
                 .with("since", query.since())
-                .with("until", query.until());
+                .with("until", query.until())
+                .with("message", query.message());
     }
 
     /** Returns the commit at which a log continues. The parent of the last commit will not do: it may be pruned. */

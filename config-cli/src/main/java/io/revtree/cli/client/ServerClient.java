@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.DeletedBranch;
+import io.revtree.Divergence;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
@@ -177,6 +178,24 @@ public final class ServerClient implements TreeService, AutoCloseable {
     public @Nullable Commit ref(RefKind kind, String name) {
         // A name sorts before all that begin with it. Unlike a 404, an empty list cannot mean anything else.
         return refs(kind, name, 1).get(name);
+    }
+
+    @Override
+    public Divergence divergence(String revision, String base) {
+        return checked()
+                .json(
+                        ApiRequest.get("/v1/divergence").with("rev", revision).with("base", base),
+                        answer -> Answers.list(
+                                        answer,
+                                        "items",
+                                        item -> new Divergence(
+                                                (int) Answers.number(item, "ahead"),
+                                                (int) Answers.number(item, "behind"),
+                                                Answers.member(item, "ahead_exact")
+                                                        .getAsBoolean(),
+                                                Answers.member(item, "behind_exact")
+                                                        .getAsBoolean()))
+                                .get(0));
     }
 
     @Override

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Print the commits, newest first.",
             "Each line has the first digits of the id, the time, the author and the first line of the message,"
                     + " separated by tabs. With a path, only commits that changed this node or the nodes below it are"
-                    + " printed. Without a path or an author, a line that begins with -- shows where commits were pruned."
+                    + " printed. Without a path, an author or a message, a line that begins with -- shows where commits were pruned."
         },
         footer = {
             "",
@@ -52,6 +52,12 @@ public final class LogCommand extends ReadCommand {
     private List<String> authors = new ArrayList<>();
 
     @Option(
+            names = "--message",
+            paramLabel = "TEXT",
+            description = "Print only commits whose message contains this text, in upper or lower case.")
+    private @Nullable String message;
+
+    @Option(
             names = "--since",
             paramLabel = "TIME",
             description =
@@ -69,8 +75,10 @@ public final class LogCommand extends ReadCommand {
         if (limit != null && limit < 0) {
             throw usage("-n must be 0 or more, not " + limit);
         }
-        LogQuery query = new LogArguments(path, authors, since, until).query(Instant.now());
-        boolean showsGaps = path == null && authors.isEmpty();
+        LogQuery query = new LogArguments(path, authors, since, until)
+                .query(Instant.now())
+                .withMessage(message);
+        boolean showsGaps = path == null && authors.isEmpty() && message == null;
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
         long next = -1; // expected sequence number if no commit was pruned; -1 if unknown

@@ -1,6 +1,7 @@
 package io.revtree.cli.refs;
 
 import io.revtree.DeletedBranch;
+import io.revtree.Divergence;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
@@ -57,8 +58,23 @@ public final class BranchCommand extends ServiceCommand {
     @Option(names = "--deleted", description = "Print the deleted branches that can be brought back.")
     private boolean listsDeleted;
 
+    @Option(
+            names = "--ahead-behind",
+            description =
+                    "Print each branch with the numbers of commits by which it is ahead of --branch and behind it, and whether it is merged. A + marks a count that was cut short.")
+    private boolean listsDivergence;
+
     @Override
     protected void run(Output out) {
+        if (listsDivergence) {
+            if (deleted != null || name != null || listsDeleted) {
+                throw usage("--ahead-behind only prints branches; leave out names, -d and --deleted");
+            }
+            try (TreeConnection tree = openToRead()) {
+                printDivergence(tree, out);
+            }
+            return;
+        }
         if (deleted != null && name != null) {
             throw usage("give either the name of a new branch or -d");
         }
@@ -89,6 +105,18 @@ public final class BranchCommand extends ServiceCommand {
                 service.setRef(RefKind.BRANCH, name, rev == null ? tree.branch() : rev, RefCondition.NONE);
             }
         }
+    }
+
+    private static void printDivergence(TreeConnection tree, Output out) {
+        String base = tree.at(null).commit().id().toString();
+        tree.service().refs(RefKind.BRANCH).forEach((branch, commit) -> {
+            if (!branch.equals(tree.branch())) {
+                Divergence divergence = tree.service().divergence(commit.id().toString(), base);
+                out.line(branch + "\t" + divergence.ahead() + (divergence.isAheadExact() ? "" : "+") + " ahead\t"
+                        + divergence.behind() + (divergence.isBehindExact() ? "" : "+") + " behind"
+                        + (divergence.isMerged() ? "\tmerged" : ""));
+            }
+        });
     }
 
     private void printDeleted(TreeService service, Output out) {

@@ -19,6 +19,7 @@ import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
+import io.revtree.service.TextMatches;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.DiffRequest;
@@ -26,6 +27,7 @@ import io.revtree.service.request.LogArguments;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
+import io.revtree.service.request.TextSearch;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.BlameResponse;
@@ -46,6 +48,8 @@ import io.revtree.v1.TreeProtos.ListResponse;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.LogResponse;
 import io.revtree.v1.TreeProtos.Node;
+import io.revtree.v1.TreeProtos.SearchRequest;
+import io.revtree.v1.TreeProtos.SearchResponse;
 import io.revtree.v1.TreeProtos.ShowRequest;
 import java.time.Instant;
 import java.util.Objects;
@@ -107,6 +111,30 @@ final class Reads {
         return response.build();
     }
 
+    static SearchResponse search(TreeService tree, SearchRequest request) {
+        TreeState state = tree.at(optional(request.getAt()));
+        TextSearch search = new TextSearch(
+                required("text", request.getText()),
+                request.getPath().isEmpty() ? "/" : request.getPath(),
+                optional(request.getAfter()));
+        TextMatches part = state.search(search, Fields.limit(request.getLimit()));
+        String commit = state.commit().id().toString();
+        SearchResponse.Builder response =
+                SearchResponse.newBuilder().setCommit(commit).setSearched(part.searched());
+        for (TextMatches.Match match : part.items()) {
+            response.addMatchesBuilder()
+                    .setPath(match.path())
+                    .setField(match.field())
+                    .setValue(match.value())
+                    .setCount(match.count());
+        }
+        String after = part.after();
+        if (after != null) {
+            response.setNext(request.toBuilder().setAt(commit).setAfter(after));
+        }
+        return response.build();
+    }
+
     static LogResponse log(TreeService tree, LogRequest request) {
         int limit = Fields.limit(request.getLimit());
         TreeState state = tree.at(optional(request.getAt()));
@@ -115,7 +143,8 @@ final class Reads {
                         request.getAuthorsList(),
                         optional(request.getSince()),
                         optional(request.getUntil()))
-                .query(Instant.now());
+                .query(Instant.now())
+                .withMessage(optional(request.getMessage()));
         LogPage page = state.log(query, limit);
         LogResponse.Builder response = LogResponse.newBuilder();
         page.commits().forEach(commit -> response.addCommits(TreeMessages.commit(commit)));

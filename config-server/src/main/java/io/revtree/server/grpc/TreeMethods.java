@@ -31,6 +31,7 @@ import io.revtree.v1.TreeProtos.ListRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
 import io.revtree.v1.TreeProtos.RestoreRequest;
+import io.revtree.v1.TreeProtos.SearchRequest;
 import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.ShowRequest;
 import io.revtree.v1.TreeProtos.UndoRequest;
@@ -63,6 +64,7 @@ final class TreeMethods {
                 read("Get", GetRequest.getDefaultInstance(), Reads::get),
                 read("List", ListRequest.getDefaultInstance(), Reads::list),
                 read("Find", FindRequest.getDefaultInstance(), Reads::find),
+                read("Search", SearchRequest.getDefaultInstance(), Reads::search),
                 read("Log", LogRequest.getDefaultInstance(), Reads::log),
                 read("Show", ShowRequest.getDefaultInstance(), Reads::show),
                 read("Blame", BlameRequest.getDefaultInstance(), Reads::blame),

@@ -36,7 +36,7 @@ public final class HistoryResource {
 
     private HistoryResource() {}
 
-    /** Answers with the commits up to {@code at} that {@code path}, {@code author}, {@code since} and {@code until} select. */
+    /** Answers with the commits up to {@code at} that {@code path}, {@code author}, {@code message}, {@code since} and {@code until} select. */
     public static Reply log(Call call) {
         Parameters parameters = call.parameters();
         int shown = parameters.number("changes", 0, 0, CHANGES_MAX);
@@ -44,7 +44,8 @@ public final class HistoryResource {
         String path = parameters.text("path");
         LogQuery query = new LogArguments(
                         path, parameters.all("author"), parameters.text("since"), parameters.text("until"))
-                .query(Instant.now());
+                .query(Instant.now())
+                .withMessage(parameters.text("message"));
         int limit = parameters.limit();
         parameters.refuseOthers();
         LogPage page = state.log(query, limit);
@@ -82,7 +83,8 @@ public final class HistoryResource {
                         .map(author -> parameter("author", author))
                         .collect(Collectors.joining())
                 + parameter("since", query.since())
-                + parameter("until", query.until());
+                + parameter("until", query.until())
+                + parameter("message", query.message());
     }
 
     private static String parameter(String name, @Nullable Object value) {

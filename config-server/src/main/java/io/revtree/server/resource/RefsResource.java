@@ -2,6 +2,7 @@ package io.revtree.server.resource;
 
 import io.revtree.Commit;
 import io.revtree.DeletedBranch;
+import io.revtree.Divergence;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
@@ -18,6 +19,9 @@ import java.util.SortedMap;
 public enum RefsResource {
     TAGS("/v1/tags", RefKind.TAG),
     BRANCHES("/v1/branches", RefKind.BRANCH);
+
+    /** Greatest number of revisions in one request for their divergence. */
+    private static final int REVISIONS_MAX = 50;
 
     private final String prefix;
     private final RefKind kind;
@@ -64,6 +68,36 @@ public enum RefsResource {
         call.parameters().refuseOthers();
         call.tree().deleteRef(kind, name, Preconditions.of(call).onRef());
         return Reply.empty(204);
+    }
+
+    /** Answers for each {@code rev} with the numbers of commits by which it is ahead of {@code base} and behind it. */
+    public static Reply divergence(Call call) {
+        List<String> revisions = call.parameters().all("rev");
+        String base = Objects.requireNonNullElse(
+                call.parameters().text("base"), call.tree().branch());
+        call.parameters().refuseOthers();
+        if (revisions.isEmpty() || revisions.size() > REVISIONS_MAX) {
+            throw HttpFault.badRequest(
+                    "give the parameter rev 1 to " + REVISIONS_MAX + " times, not " + revisions.size());
+        }
+        List<Divergence> all = revisions.stream()
+                .map(revision -> call.tree().divergence(revision, base))
+                .toList();
+        return Reply.object(out -> {
+            out.name("items").beginArray();
+            for (int i = 0; i < all.size(); i++) {
+                Divergence one = all.get(i);
+                out.beginObject();
+                out.name("rev").value(revisions.get(i));
+                out.name("ahead").value(one.ahead());
+                out.name("behind").value(one.behind());
+                out.name("ahead_exact").value(one.isAheadExact());
+                out.name("behind_exact").value(one.isBehindExact());
+                out.name("merged").value(one.isMerged());
+                out.endObject();
+            }
+            out.endArray();
+        });
     }
 
     /** Answers with the deleted branches that can be brought back. */

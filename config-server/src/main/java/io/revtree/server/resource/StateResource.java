@@ -9,13 +9,16 @@ import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.server.http.ValueForm;
 import io.revtree.service.Page;
+import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.Search;
+import io.revtree.service.request.TextSearch;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Reads of one state other than those of a single place's content: {@code state}, {@code exists}, {@code keys} and {@code find}. */
+/** Reads of one state other than those of a single place's content: {@code state}, {@code exists}, {@code keys}, {@code find} and {@code search}. */
 public final class StateResource {
 
     private StateResource() {}
@@ -94,6 +97,41 @@ public final class StateResource {
                                         + "&"
                                         + TreeUrl.nextPage(
                                                 state.commit(), found.last().path(), PageRequest.first(limit)));
+                    }
+                })
+                .showing(state.commit());
+    }
+
+    /** Answers with one part of the search for {@code text} in the keys and values at {@code path} and below it. */
+    public static Reply search(Call call) {
+        TreeState state = call.state();
+        Parameters parameters = call.parameters();
+        TextSearch search = new TextSearch(
+                parameters.required("text"),
+                Objects.requireNonNullElse(parameters.text("path"), "/"),
+                parameters.text("after"));
+        int limit = parameters.limit();
+        parameters.refuseOthers();
+        TextMatches part = state.search(search, limit);
+        return Reply.object(out -> {
+                    out.name("items").beginArray();
+                    for (TextMatches.Match match : part.items()) {
+                        out.beginObject();
+                        out.name("path").value(match.path());
+                        out.name("field").value(match.field());
+                        out.name("value").value(match.value());
+                        out.name("count").value(match.count());
+                        out.endObject();
+                    }
+                    out.endArray();
+                    out.name("searched").value(part.searched());
+                    String after = part.after();
+                    if (after != null) {
+                        out.name("after").value(after);
+                        out.name("next")
+                                .value(call.link("/v1/search?text=") + TreeUrl.parameter(search.text()) + "&path="
+                                        + TreeUrl.parameter(search.path()) + "&"
+                                        + TreeUrl.nextPage(state.commit(), after, PageRequest.first(limit)));
                     }
                 })
                 .showing(state.commit());

@@ -8,6 +8,7 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
+import io.revtree.Divergence;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
@@ -148,6 +149,11 @@ public final class RootService implements TreeService {
     @Override
     public @Nullable Commit ref(RefKind kind, String name) {
         return new Refs(root, kind).find(name);
+    }
+
+    @Override
+    public Divergence divergence(String revision, String base) {
+        return root.divergence(revision, base);
     }
 
     @Override

@@ -18,9 +18,11 @@ import io.revtree.json.JsonCodec;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
+import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
+import io.revtree.service.request.TextSearch;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +127,11 @@ class SnapshotState implements TreeState {
         String after = search.after();
         return (after == null ? snapshot.find(search.pattern()) : snapshot.findAfter(search.pattern(), after))
                 .filter(node -> filter.test(node.message()));
+    }
+
+    @Override
+    public TextMatches search(TextSearch search, int limit) {
+        return new TextFinder(snapshot, search).part(limit);
     }
 
     @Override
