@@ -110,6 +110,32 @@ interface FoundItem {
   value: Values;
 }
 
+/** A node that has a text, with the field that has it; that is empty for a key of several fields. */
+interface TextMatch {
+  path: string;
+  field: string;
+  value: string;
+  /** The number of the node's fields that have the text. */
+  count: number;
+}
+
+interface TextMatches {
+  items: TextMatch[];
+  searched: number;
+  /** The last node that was searched; absent at the end of the tree. */
+  after?: string;
+}
+
+/** The commits by which a revision is ahead of a base and behind it. A number that is not exact is a lower bound. */
+interface Divergence {
+  rev: string;
+  ahead: number;
+  behind: number;
+  ahead_exact: boolean;
+  behind_exact: boolean;
+  merged: boolean;
+}
+
 type FieldType = 'text' | 'number' | 'bool' | 'enum' | 'bytes' | 'time' | 'message' | 'map';
 
 interface Field {

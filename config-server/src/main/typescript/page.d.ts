@@ -28,6 +28,8 @@ interface View {
   /** The commit from which they are watched. */
   commit?: string;
   isFailure?: boolean;
+  /** Is called once the view is drawn. The signal tells when another one takes its place. */
+  start?(left: AbortSignal): void;
 }
 
 /** Loads a view, or names another URL to show instead. */

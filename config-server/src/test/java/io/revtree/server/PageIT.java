@@ -279,7 +279,7 @@ class PageIT {
     void aSearchThatIsLateDoesNotTakeTheUserAway() {
         try (Browser browser = Browser.open(network.server, false)) {
             browser.go("/tree/");
-            browser.hold("/v1/find");
+            browser.hold("/v1/exists");
             browser.press("/", "olt-01", Keys.ENTER);
             browser.find("nav a", "History").click();
             browser.find("h1", "History");
@@ -298,11 +298,9 @@ class PageIT {
                         .stopIdleMillis(1)
                         .start();
                 Browser browser = Browser.open(server, false)) {
-            browser.go("/tree/");
-            browser.press("/", "onu-07", Keys.ENTER);
-            browser.find("h1", "Found more than 20");
-            browser.find("main a", "All in devices").click();
-            browser.find("h1", "devices");
+            browser.go("/tree/devices");
+            browser.find("input[name=key]").sendKeys("onu-07", Keys.ENTER);
+            browser.find("main a", "Show from the first");
             assertThat(browser.all("tbody a"))
                     .hasSize(49)
                     .allMatch(key -> key.getText().startsWith("onu-07-"));

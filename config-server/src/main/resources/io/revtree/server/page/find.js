@@ -1,89 +1,155 @@
-// Searches: by key, by pattern and by value.
+// Searches: for a path, for a key, for a text in all values, and by a pattern with conditions.
 import {html, nothing} from './lit/lit-html.js';
-import {asProblem, get} from './api.js';
+import {asProblem, get, newest} from './api.js';
 import {commitAt, state} from './heading.js';
 import * as places from './places.js';
 import {parseSearch} from './search-text.js';
-import {text} from './values.js';
+import {textSearch} from './text-search.js';
+import {hints, lookUp, removals, topLists} from './top-lists.js';
+import {commitLink, text} from './values.js';
 
 const FIELDS = 5;
-const BEGINNINGS = 20;
 
-const HINTS = [
-  ['onu-07', 'keys that begin like this'],
-  ['/devices/*', 'all devices'],
-  ['/devices/* vlan=7', 'those with this value'],
-  ['model=null', 'nodes without this field'],
-  ['/**', 'everything'],
-];
+/** The statuses that mean a wrong question. */
+const REFUSALS = [400, 404, 422];
 
-const hints = html`<dl class="hints">
-  ${HINTS.map(
-    ([example, meaning]) =>
-      html`<div>
-        <dt><code>${example}</code></dt>
-        <dd>${meaning}</dd>
-      </div>`,
-  )}
-</dl>`;
+/**
+ * A search as the URL has it.
+ * @typedef {object} Question
+ * @property {string} given the text of the search box
+ * @property {string} place its key, path, pattern or text
+ * @property {string[]} where its conditions
+ * @property {string} at
+ * @property {Commit | null} commit the commit of that revision
+ * @property {string[]} lists the containers nearest to the root
+ */
 
 /** @type {ViewLoader} */
 export async function findView(_page, url) {
+  const given = url.searchParams.get('text') ?? '';
+  const at = url.searchParams.get('at') ?? '';
+  const [commit, lists] = await Promise.all([commitAt(at), topLists(at)]);
+  const question = {given, ...parseSearch(given), at, commit, lists};
+  const {place, where} = question;
+  /** @type {(heading: string, problem: unknown) => Promise<View>} */
+  const help = async (heading, problem) => ({
+    title: 'Search',
+    content: html`<div class="head"><h1 tabindex="-1">${heading}</h1></div>
+      ${problem} ${await hints(lists, at)}`,
+  });
+  if (!place && !where.length) return help('Search', nothing);
   try {
-    return await results(url);
+    return where.length || /^\/.*\*/.test(place) ? await byPattern(url, question) : await byText(url, question);
   } catch (caught) {
     const {status, message} = asProblem(caught);
-    if (![400, 404, 422].includes(status)) throw caught;
-    return {
-      title: 'Search',
-      content: html`<div class="head"><h1 tabindex="-1">This cannot be searched for</h1></div>
-        <p class="problem" role="alert">${message}</p>
-        ${hints}`,
-    };
+    if (!REFUSALS.includes(status)) throw caught;
+    return help('This cannot be searched for', html`<p class="problem" role="alert">${message}</p>`);
+  }
+}
+
+/** @param {Question} question */
+const stateNote = ({given, at, commit}) =>
+  at
+    ? html`<p class="note">
+        ${state('In the state', at, commit)} <a href=${places.link('/find', {text: given})}>Search the newest one</a>
+      </p>`
+    : nothing;
+
+/**
+ * Returns why a text is not a path of this tree; empty if it is one.
+ * @param {string} path
+ * @param {string} at
+ */
+async function whyNoPath(path, at) {
+  try {
+    await get('/v1/schema', {path, at});
+    return '';
+  } catch (caught) {
+    if (!REFUSALS.includes(asProblem(caught).status)) throw caught;
+    return asProblem(caught).message;
   }
 }
 
 /**
+ * Goes to the node with a path or a key, and otherwise searches all values. Quotes ask for the search in any case.
  * @param {URL} url
+ * @param {Question} question
  * @returns {ReturnType<ViewLoader>}
  */
-async function results(url) {
-  const given = url.searchParams.get('text') ?? '';
-  const {place, where} = parseSearch(given);
-  const at = url.searchParams.get('at') ?? '';
-  const after = url.searchParams.get('after') ?? '';
-  const isKey = place && !place.startsWith('/');
-  const key = place.replace(/\*+$/, '');
-  /** @type {[Items<FoundItem>, (Items<FoundItem> & {path: string})[], Commit | null]} */
-  const [found, lists, commit] = await Promise.all([
-    get('/v1/find', {pattern: isKey ? `/**/${places.segment(key)}` : place || '/**', where, at, after}),
-    isKey && !where.length && !after ? listsWith(key, at) : [],
-    commitAt(at),
+async function byText(url, question) {
+  const {given, place, at, commit, lists} = question;
+  const isPath = place.startsWith('/');
+  const noPath = isPath ? await whyNoPath(place, at) : '';
+  if (isPath && !noPath) return {instead: places.href(place, at)};
+  const isQuoted = given.trim() !== place;
+  const sought = isQuoted ? place : place.replace(/(?<=.)\*+$/, '');
+  const id = commit?.id ?? (await newest());
+  const keys = await Promise.all([...new Set([sought, sought.toLowerCase()])].map((key) => lookUp(lists, key, id)));
+  const {present} = keys[0];
+  // A small number is more likely a value than a position.
+  if (present.length === 1 && given.trim() === sought && !/^\d+$/.test(sought))
+    return {instead: places.href(present[0], at)};
+
+  const path = url.searchParams.get('path') ?? '';
+  const search = textSearch({text: sought, path, at: id}, at);
+  const [removed, help] = await Promise.all([
+    removals(
+      keys.flatMap((key) => key.absent),
+      id,
+    ),
+    hints(lists, at),
   ]);
-  const paths = new Set(found.items.map((item) => item.path));
-  const items = [...found.items, ...lists.flatMap((list) => list.items).filter((item) => !paths.has(item.path))];
-  const longer = lists.filter((list) => list.next);
-  if (items.length === 1 && !found.next && !after) return {instead: places.href(items[0].path, at)};
-  const wanted = where.map((condition) => condition.split(/[.=]/)[0]);
+  return {
+    title: 'Search',
+    start: search.start,
+    content: html`${search.element}
+    ${
+      removed.length
+        ? html`<h2>Removed</h2>
+            <ul class="panel list matches">
+              ${removed.map(
+                (one) =>
+                  html`<li>
+                    <a class="item" href=${places.href(one.path, at)}><bdi>${one.path}</bdi></a>
+                    ${commitLink(one.commit)}
+                  </li>`,
+              )}
+            </ul>`
+        : nothing
+    }
+    ${noPath ? html`<p class="note">As a path, it leads nowhere: ${noPath}</p>` : nothing}
+    ${
+      path
+        ? html`<p class="note">
+            Only in <bdi>${path}</bdi>. <a href=${places.link('/find', {text: given, at})}>Search the whole tree</a>
+          </p>`
+        : nothing
+    }
+    ${stateNote(question)} ${help}`,
+  };
+}
+
+/**
+ * @param {URL} url
+ * @param {Question} question
+ * @returns {ReturnType<ViewLoader>}
+ */
+async function byPattern(url, question) {
+  const {given, place, where, at, lists} = question;
+  const after = url.searchParams.get('after') ?? '';
+  const pattern = place.startsWith('/') ? place : `/**${place && `/${places.segment(place)}`}`;
+  /** @type {Items<FoundItem>} */
+  const {items, next} = await get('/v1/find', {pattern, where, at, after});
+  if (items.length === 1 && !next && !after) return {instead: places.href(items[0].path, at)};
+  const wanted = where.map((condition) => condition.split(/[.=[]/)[0]);
   return {
     title: 'Search',
     content: html`<div class="head">
         <h1 tabindex="-1">
-          ${
-            items.length
-              ? html`Found ${found.next || longer.length ? 'more than ' : ''}${items.length}`
-              : html`Nothing found for <bdi>${given}</bdi>`
-          }
+          ${items.length ? html`Found ${next ? 'more than ' : ''}${items.length}` : html`Nothing found for <bdi>${given}</bdi>`}
         </h1>
       </div>
-      ${
-        at
-          ? html`<p class="note">
-              ${state('In the state', at, commit)}
-              <a href=${places.link('/find', {text: given})}>Search the newest one</a>
-            </p>`
-          : nothing
-      }
+      ${stateNote(question)}
       ${
         items.length
           ? html`<div class="panel">
@@ -103,45 +169,15 @@ async function results(url) {
             </div>`
           : nothing
       }
-      ${longer.map(
-        (list) =>
-          html`<p class="pager">
-            <a class="button" href=${places.href(list.path, at, {key})}
-              >All in ${places.title(list.path)} that begin with “${key}”</a
-            >
-          </p>`,
-      )}
       ${
-        found.next
+        next
           ? html`<p class="pager">
-              <a class="button" href=${places.link('/find', {text: given, at, after: found.items.at(-1)?.path})}
-                >More</a
-              >
+              <a class="button" href=${places.link('/find', {text: given, at, after: items.at(-1)?.path})}>More</a>
             </p>`
           : nothing
       }
-      ${hints}`,
+      ${await hints(lists, at)}`,
   };
-}
-
-/**
- * Returns the first children with the beginning of a key, for each container at the top of the tree.
- * @param {string} key
- * @param {string} at
- */
-async function listsWith(key, at) {
-  /** @type {Place} */
-  const top = await get('/v1/schema', {path: '/', at});
-  return Promise.all(
-    top.children
-      .filter((child) => child.container && child.count)
-      .map(async ({name}) => {
-        const path = `/${name}`;
-        /** @type {Items<ChildItem>} */
-        const {items, next} = await get('/v1/tree', {path, at, limit: BEGINNINGS, begins: key, etag: 'false'});
-        return {path, next, items: items.map((item) => ({path: places.child(path, item.key), value: item.value}))};
-      }),
-  );
 }
 
 /**

@@ -17,8 +17,38 @@ const COMMITS = 50;
 /** How many requests fill the list at most. With a filter, the server searches a part of the history for each. */
 const REQUESTS = 5;
 
-/** @typedef {{author: string, since: string, until: string}} LogFilter */
+/** @typedef {{path: string, author: string, message: string, since: string, until: string}} LogFilter */
 /** @typedef {Commit & {changes: Change[]}} LogEntry */
+
+/**
+ * Copies a text. Without HTTPS, a browser has no clipboard for scripts, and copies only what is selected.
+ * @param {HTMLElement} shown the element with the text
+ */
+async function copy(shown) {
+  getSelection()?.selectAllChildren(shown);
+  const isCopied = await navigator.clipboard?.writeText(shown.textContent.trim()).then(
+    () => true,
+    () => false,
+  );
+  if (!isCopied && !document.execCommand('copy')) return;
+  getSelection()?.removeAllRanges();
+  shown.classList.add('copied');
+  setTimeout(() => shown.classList.remove('copied'), 1500);
+}
+
+/**
+ * Shows the first digits of a commit's id, which every command takes, as a button that copies them.
+ * @param {Commit} commit
+ */
+const commitId = ({id}) =>
+  html`<button
+    class="id"
+    title="Copy this commit's id"
+    aria-label="Copy the id ${places.revision(id)}"
+    @click=${(/** @type {Event} */ event) => copy(/** @type {HTMLElement} */ (event.currentTarget))}
+  >
+    ${places.revision(id)}
+  </button>`;
 
 /** @type {ViewLoader} */
 export async function commitView(page, url) {
@@ -46,7 +76,10 @@ export async function commitView(page, url) {
           <a class="button" href=${places.href('/', commit.id)}>The tree then</a>
         </div>
       </div>
-      <p><b>${commit.author}</b> ${time(commit.time)} <span class="note">${exactTime(commit.time)}</span></p>
+      <p>
+        <b>${commit.author}</b> ${time(commit.time)}
+        <span class="note">${exactTime(commit.time)}</span> ${commitId(commit)}
+      </p>
       ${rest ? html`<p class="value">${rest}</p>` : nothing}
       ${
         commit.changes
@@ -67,11 +100,17 @@ export async function logView(page, url) {
   /** @param {string} name */
   const given = (name) => url.searchParams.get(name) ?? '';
   const [path, at] = [given('path'), given('at')];
-  const filter = {author: given('author'), since: given('since'), until: given('until')};
-  const isFiltered = Object.values(filter).some(Boolean);
-  const {commits, next, problem} = await search(path, at, filter).catch((caught) => {
+  const filter = {
+    path,
+    author: given('author'),
+    message: given('message'),
+    since: given('since'),
+    until: given('until'),
+  };
+  const isFiltered = Object.values({...filter, path: ''}).some(Boolean);
+  const {commits, next, problem} = await search(at, filter).catch((caught) => {
     const {status, message} = asProblem(caught);
-    if (status !== 400 || !isFiltered) throw caught;
+    if (![400, 404].includes(status) || !(isFiltered || path)) throw caught;
     return {commits: [], next: '', problem: message};
   });
   const none = isFiltered
@@ -84,20 +123,22 @@ export async function logView(page, url) {
     content: html`<div class="head">
         <h1 tabindex="-1">History${path ? html` of <a href=${places.href(path)}><bdi>${path}</bdi></a>` : nothing}</h1>
       </div>
-      ${filterForm(page, path, filter, isFiltered)}
-      ${problem ? html`<p class="problem" role="alert">${problem}</p>` : nothing}
+      ${filterForm(page, filter)} ${problem ? html`<p class="problem" role="alert">${problem}</p>` : nothing}
       <div class="panel" ?hidden=${problem}>
         <ol class="log">
           ${commits.map(
             (commit) =>
               html`<li>
                 ${commitLink(commit)}
-                <a
-                  class="then"
-                  href=${places.href(path || '/', commit.id)}
-                  aria-label="State at ${commit.id.slice(0, 12)}"
-                  >View this state</a
-                >
+                <span class="do">
+                  <a
+                    class="then"
+                    href=${places.href(path || '/', commit.id)}
+                    aria-label="State at ${commit.id.slice(0, 12)}"
+                    >View this state</a
+                  >
+                  ${commitId(commit)}
+                </span>
                 ${summary(commit.changes)}
               </li>`,
           )}
@@ -107,7 +148,7 @@ export async function logView(page, url) {
       ${
         next
           ? html`<p class="pager">
-              <a class="button" href=${places.link('/log', {path, ...filter, at: next})}>Older</a>
+              <a class="button" href=${places.link('/log', {...filter, at: next})}>Older</a>
             </p>`
           : nothing
       }`,
@@ -116,19 +157,18 @@ export async function logView(page, url) {
 
 /**
  * Reads the commits of one list, and the commit at which the next list begins.
- * @param {string} path
  * @param {string} at
  * @param {LogFilter} filter
  * @returns {Promise<{commits: LogEntry[], next: string, problem?: string}>}
  */
-async function search(path, at, filter) {
+async function search(at, filter) {
   /** @type {LogEntry[]} */
   const commits = [];
   let next = at;
   let requests = 0;
   do {
     /** @type {Log<LogEntry>} */
-    const log = await get('/v1/log', {path, ...filter, at: next, limit: COMMITS - commits.length, changes: CHANGES});
+    const log = await get('/v1/log', {...filter, at: next, limit: COMMITS - commits.length, changes: CHANGES});
     commits.push(...log.commits);
     next = (log.next && new URL(log.next, location.href).searchParams.get('at')) || '';
   } while (next && commits.length < COMMITS && ++requests < REQUESTS);
@@ -137,16 +177,14 @@ async function search(path, at, filter) {
 
 /**
  * @param {Page} page
- * @param {string} path
  * @param {LogFilter} filter
- * @param {boolean} isFiltered
  */
-function filterForm(page, path, filter, isFiltered) {
+function filterForm(page, filter) {
   /** @param {Event} event */
   const apply = (event) => {
     const form = submitted(event);
     const values = Object.fromEntries(Object.keys(filter).map((name) => [name, entered(form, name)]));
-    page.go(places.link('/log', {path, ...values}));
+    page.go(places.link('/log', values));
   };
   /** @type {(label: string, name: keyof LogFilter, example: string) => unknown} */
   const field = (label, name, example) =>
@@ -154,9 +192,10 @@ function filterForm(page, path, filter, isFiltered) {
       >${label} <input name=${name} .value=${filter[name]} placeholder=${example} autocomplete="off" dir="auto"
     /></label>`;
   return html`<form class="filter" role="search" aria-label="Filter of commits" @submit=${apply}>
-    ${field('Author', 'author', 'Part of a name')} ${field('Since', 'since', '7d, 12h or a day in UTC')}
-    ${field('Until', 'until', '2026-01-31')}
+    ${field('Path', 'path', 'The whole tree')} ${field('Author', 'author', 'Part of a name')}
+    ${field('Reason', 'message', 'Part of its text')} ${field('Since', 'since', '7d, 12h, or a day')}
+    ${field('Until', 'until', '2026-01-31 (UTC)')}
     <button>Filter</button>
-    ${isFiltered ? html`<a href=${places.link('/log', {path})}>Show all</a>` : nothing}
+    ${Object.values(filter).some(Boolean) ? html`<a href=${places.link('/log')}>Show all</a>` : nothing}
   </form>`;
 }

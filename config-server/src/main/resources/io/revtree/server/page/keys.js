@@ -5,6 +5,7 @@ import * as places from './places.js';
 
 const KEYS = [
   ['/', 'Search'],
+  ['b', 'Switch the branch'],
   ['↓ ↑', 'Next or previous line'],
   ['→', 'Open it'],
   ['←', 'One level up'],
@@ -43,6 +44,10 @@ export function listenToKeys(page) {
 function press(page, key) {
   if (key === '/') {
     /** @type {HTMLInputElement | null} */ (element('input[type=search]'))?.select();
+    return true;
+  }
+  if (key === 'b') {
+    element('.top .branch')?.click();
     return true;
   }
   if (key === '?') {

@@ -3,6 +3,7 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, BRANCH, get, send} from './api.js';
 import * as drafts from './drafts.js';
 import * as places from './places.js';
+import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
 import {compareView} from './compare.js';
 import {element, elements, entered, submitted} from './dom.js';
 import {failure, unknownView} from './failures.js';
@@ -14,7 +15,8 @@ import {live} from './live.js';
 import {loginForm} from './login.js';
 import {preview} from './preview.js';
 import {refsView} from './refs.js';
-import {parseSearch} from './search-text.js';
+import {openSwitcher} from './switcher.js';
+import {announce, toasts} from './toast.js';
 import {treeView} from './tree.js';
 
 /** @type {Map<string, ViewLoader>} */
@@ -40,6 +42,15 @@ let isLoading = false;
 let notice = '';
 
 /**
+ * The divergence of a branch other than the server's own.
+ * @type {Divergence | null}
+ */
+let divergence = null;
+
+/** Ends the work that a view does after it is drawn. */
+let viewWork = new AbortController();
+
+/**
  * The view that is drawn. It stays after the user has left it, until the next one is loaded.
  * @type {{url: URL, view?: View, isLeft?: boolean} | null}
  */
@@ -51,7 +62,7 @@ const page = {
     return /** @type {Caller} */ (caller); // views are loaded after it
   },
   get branch() {
-    return BRANCH || page.caller.branch;
+    return BRANCH || (caller?.branch ?? '');
   },
   canWrite: () => page.caller.role !== 'read',
   async go(url, {discards = false} = {}) {
@@ -63,7 +74,11 @@ const page = {
     await show({scroll: 0});
   },
   again: () => show({isUpdate: true}),
-  preview: (change) => preview(page, change),
+  async preview(change) {
+    const made = /** @type {(Changes & Commit) | null} */ (await preview(page, change));
+    if (made?.id) announce(made, page.branch);
+    return made;
+  },
   action: (run) => async () => {
     tell('');
     try {
@@ -107,7 +122,10 @@ async function show({isUpdate = false, scroll} = {}) {
       shown = {url}; // the bar at the top, while the rest is read
       draw();
     }
-    next = drafts.viewOf(entry) ?? (await load(page, url, isUpdate));
+    const isOtherBranch = page.branch !== page.caller.branch;
+    if (isOtherBranch) divergence = await divergenceOf(page);
+    next =
+      drafts.viewOf(entry) ?? (isOtherBranch && !divergence ? missingBranch(page) : await load(page, url, isUpdate));
   } catch (caught) {
     const problem = asProblem(caught);
     if (mine !== turn) return;
@@ -132,7 +150,7 @@ async function show({isUpdate = false, scroll} = {}) {
   }
   const isRecovered = shown?.view?.isFailure && !next.isFailure;
   if (!isUpdate || isRecovered || notice.startsWith(AWAY)) notice = '';
-  document.title = `${next.title} – Revtree`;
+  document.title = `${next.title}${divergence ? ` on ${page.branch}` : ''} – Revtree`;
   if (!isUpdate) {
     shown = {url}; // so that the next place has new elements: those of a form keep what was typed
     draw();
@@ -143,10 +161,14 @@ async function show({isUpdate = false, scroll} = {}) {
   else draw();
   drafts.restore(entry);
   if (scroll !== undefined) arrive(url, scroll);
+  viewWork.abort();
+  viewWork = new AbortController();
+  next.start?.(viewWork.signal);
 }
 
 function askForLogin() {
   shown = null;
+  viewWork.abort();
   updates.watch('');
   render(
     loginForm(() => {
@@ -185,6 +207,22 @@ function frame(url, content) {
   return html`<header class="top">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
       <a class="brand" href=${places.href('/')}><img src=${places.ICON} alt="" />Revtree</a>
+      <button
+        class="branch ${divergence ? 'other' : ''}"
+        aria-haspopup="dialog"
+        aria-label="Branch: ${page.branch}"
+        title="Switch the branch"
+        ?disabled=${!caller}
+        @click=${() => openSwitcher(page)}
+      >
+        <svg viewBox="0 0 16 16" aria-hidden="true">
+          <circle cx="4" cy="3" r="1.7" />
+          <circle cx="4" cy="13" r="1.7" />
+          <circle cx="12" cy="4.5" r="1.7" />
+          <path d="M4 4.7v6.6M12 6.2c0 3.5-8 1.8-8 5" />
+        </svg>
+        <bdi>${page.branch}</bdi>
+      </button>
       <nav aria-label="Main">
         ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
       </nav>
@@ -192,8 +230,8 @@ function frame(url, content) {
         <input
           type="search"
           name="text"
-          placeholder="Name, path, or vlan=7"
-          aria-label="Search by name, path, or field and value"
+          placeholder="Search for a key, a value or a path"
+          aria-label="Search for a key, a value or a path"
           autocomplete="off"
           spellcheck="false"
           .value=${url.searchParams.get('text') ?? ''}
@@ -224,7 +262,9 @@ function frame(url, content) {
         ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
       >
     </header>
-    <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>`;
+    ${divergence ? branchBar(page, divergence) : nothing}
+    <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>
+    ${toasts}`;
 }
 
 async function logOut() {
@@ -250,12 +290,9 @@ function skip(event) {
  * @param {string} text
  */
 function search(from, text) {
-  if (!text) return;
-  // A search stays in the branch or revision that is shown.
+  // A search stays in the revision that is shown.
   const at = /^\/(tree|find)/.test(places.route(from)) ? from.searchParams.get('at') : null;
-  const {place, where} = parseSearch(text);
-  const isPath = place.startsWith('/') && !place.includes('*') && !where.length;
-  page.go(isPath ? places.href(place, at) : places.link('/find', {text, at}));
+  page.go(places.link('/find', {text, at}));
 }
 
 // The way back: each entry of the browser's history has its own position, and the place that one comes from is marked.

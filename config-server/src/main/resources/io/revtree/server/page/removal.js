@@ -12,10 +12,21 @@ function countsByKind(changes) {
   const removed = new Set(changes.filter(({kind}) => kind === 'REMOVE').map(({path}) => path));
   /** @type {Map<string, number>} */
   const counts = new Map();
+  /** @type {(kind: string, count: number) => unknown} */
+  const add = (kind, count) => counts.set(kind, (counts.get(kind) ?? 0) + count);
   for (const path of removed) {
     const parent = places.above(path);
     const field = removed.has(parent) ? path : removed.has(places.above(parent)) ? parent : '';
-    if (field) counts.set(places.title(field), (counts.get(places.title(field)) ?? 0) + 1);
+    if (field) add(places.title(field), 1);
+  }
+  // A container without keys is one change, whatever it holds.
+  for (const {
+    kind,
+    path,
+    fields: [name],
+    before,
+  } of changes) {
+    if (kind === 'LIST' && removed.has(places.above(path))) add(name, before?.[name]?.length ?? 0);
   }
   return counts;
 }
@@ -25,10 +36,15 @@ function countsByKind(changes) {
  * @param {Changes} result
  */
 export function removalExtent({changes, change_count}) {
-  const parts = [...countsByKind(changes)].map(([kind, count]) => `${count.toLocaleString('en')} in ${kind}`);
+  const counts = countsByKind(changes);
+  const parts = [...counts].map(([kind, count]) => `${kind} (${count.toLocaleString('en')})`);
   const rest = change_count - changes.length;
-  if (rest) parts.push(`${rest.toLocaleString('en')} more`);
-  return parts.length
-    ? html`<p class="problem extent">This also removes everything inside: <b>${together.format(parts)}</b>.</p>`
+  if (rest) parts.push(`${rest.toLocaleString('en')} more of these or other kinds`);
+  const all = [...counts.values()].reduce((sum, count) => sum + count, rest);
+  return all
+    ? html`<p class="problem extent">
+        This also removes <b>${all === 1 ? 'one node' : `${all.toLocaleString('en')} nodes`}</b> inside it:
+        ${together.format(parts)}.
+      </p>`
     : nothing;
 }

@@ -4,6 +4,7 @@ import {get, ifFound, newest} from './api.js';
 import * as places from './places.js';
 import * as edits from './edits.js';
 import {tagsOf} from './bases.js';
+import {labelOf} from './columns.js';
 import {container} from './container.js';
 import {fields} from './fields.js';
 import {form} from './form.js';
@@ -64,6 +65,7 @@ async function node(page, url, seen, isUpdate) {
   last = {path, values};
   const editable = place.fields.filter((field) => !field.key && !field.access);
   const isEdited = !at && url.searchParams.has('edit') && page.canWrite();
+  const isPosition = place.in_container && !place.fields.some((field) => field.key);
   const [latest] = log.commits;
   const earlier = before.get(latest?.id) && latest.parents[0];
   const canUndo = !at && !isEdited && page.canWrite() && latest?.parents.length > 0;
@@ -78,7 +80,10 @@ async function node(page, url, seen, isUpdate) {
   };
   return html`${crumbs(path, at)}
     <div class="head">
-      <h1 tabindex="-1"><bdi>${path === '/' ? values.name || 'The tree' : places.title(path)}</bdi></h1>
+      <h1 tabindex="-1">
+        <bdi>${path === '/' ? values.name || 'The tree' : places.title(path)}</bdi
+        >${isPosition ? html` <small><bdi>${labelOf(values)}</bdi></small>` : nothing}
+      </h1>
       <div class="actions">
         ${
           at || isEdited || !page.canWrite()

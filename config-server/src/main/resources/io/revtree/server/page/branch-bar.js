@@ -1,0 +1,61 @@
+// The bar that marks every page of a branch other than the server's own, and leads to its merge.
+import {html, nothing} from './lit/lit-html.js';
+import {get, ifFound} from './api.js';
+import {divergences, standing} from './divergence.js';
+import * as places from './places.js';
+import {merge} from './refs.js';
+import {hereOn} from './switcher.js';
+
+/**
+ * Returns the divergence of the page's branch; null if there is no such branch.
+ * @param {Page} page
+ */
+export async function divergenceOf({branch, caller}) {
+  /** @type {Commit | null} */
+  const head = await ifFound(get('/v1/branches', {name: branch}));
+  return (head && (await divergences({[branch]: head}, caller.branch)).get(branch)) ?? null;
+}
+
+/**
+ * @param {Page} page
+ * @param {Divergence} divergence
+ */
+export function branchBar(page, divergence) {
+  const {branch} = page;
+  const base = page.caller.branch;
+  const changes = places.link('/compare', {from: base, to: branch, merge_base: '1'});
+  return html`<aside class="branch-bar" aria-label="Branch">
+    <span
+      >On branch <b><bdi>${branch}</bdi></b></span
+    >
+    ${standing(divergence, base)}
+    <span class="actions">
+      ${divergence.merged ? nothing : html`<a class="button small" href=${changes}>Changes</a>`}
+      ${
+        divergence.behind && page.canWrite()
+          ? html`<button class="small" @click=${page.action(() => merge(page, base))}>Update from ${base}</button>`
+          : nothing
+      }
+      ${
+        !divergence.merged && page.canWrite()
+          ? html`<a class="button small" href=${places.link('/branches', {branch: '', merge: branch})}
+              >Merge into ${base}</a
+            >`
+          : nothing
+      }
+    </span>
+  </aside>`;
+}
+
+/**
+ * @param {Page} page
+ * @returns {View}
+ */
+export const missingBranch = (page) => ({
+  title: 'No such branch',
+  content: html`<div class="panel blank">
+    <h1 tabindex="-1">There is no branch <bdi>${page.branch}</bdi></h1>
+    <p>It was deleted, or its name is mistyped.</p>
+    <p><a class="button" href=${hereOn(page, page.caller.branch)}>Show this on ${page.caller.branch}</a></p>
+  </div>`,
+});
