@@ -326,7 +326,7 @@ public final class Schema {
         /**
          * Sets how concurrent changes of nodes of one type are merged.
          *
-         * @param message the full name of the message type
+         * @param message the full name of the message type; for deep merges, also of one that only an Any holds
          * @param policy the policy
          * @return this builder
          */

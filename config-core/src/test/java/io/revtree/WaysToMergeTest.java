@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -10,6 +11,8 @@ import io.revtree.refs.StoreMeta;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Settings;
 import io.revtree.repository.TreeOpener;
+import io.revtree.sample.Gateways;
+import io.revtree.schema.SchemaText;
 import io.revtree.store.KvStore;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +120,24 @@ class WaysToMergeTest {
 
         assertThat(stored().root().findFieldByName("spares")).isNotNull();
         assertStored(true, Map.of(ROUTES, "name"));
+    }
+
+    @Test
+    void aProgramThatLacksTheTypesOfAnAnyLeavesTheirKeysAndPolicies() {
+        create(
+                schema().anyTypes(Schema.of(Gateways.Gateway.getDescriptor()).files())
+                        .deepMerge()
+                        .mergeKey("sample.gateway.Host.routes", "name")
+                        .merge("sample.gateway.Match", MergePolicy.ATOMIC),
+                2);
+
+        edit("main", schema(SPARES));
+
+        assertStored(true, Map.of("sample.gateway.Host.routes", "name"));
+        assertThat(new SchemaText(stored().files(), FileDescriptorSet.getDefaultInstance())
+                        .all()
+                        .get("sample/gateway.proto"))
+                .contains("(revtree.merge) = ATOMIC");
     }
 
     @Test

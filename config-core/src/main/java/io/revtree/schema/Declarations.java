@@ -101,18 +101,34 @@ public record Declarations(
      * Returns the files with the declarations as annotations, and adds to {@code problems} the names that are not in
      * any file.
      *
-     * @param further the files of types for an Any, in which no child, access or policy can be declared
+     * @param further the files of types for an Any, in which no child and no access can be declared
      */
     FileDescriptorSet addTo(FileDescriptorSet files, FileDescriptorSet further, List<String> problems) {
         Set<String> left = new HashSet<>(children.keySet());
         left.addAll(roles.keySet());
         left.addAll(merges.keySet());
+        FileDescriptorSet annotated = annotate(files, left);
+        if (!left.isEmpty()) {
+            Set<String> inAny = SchemaFiles.messages(further).keySet();
+            left.removeIf(name -> merges.containsKey(name) && inAny.contains(name));
+        }
+        left.stream().sorted().map(name -> name + ": " + problem(name, further)).forEach(problems::add);
+        return annotated;
+    }
+
+    /** Returns the files of types for an Any with the merge policies as annotations; deep merges read them there. */
+    FileDescriptorSet addPoliciesTo(FileDescriptorSet further) {
+        return merges.isEmpty()
+                ? further
+                : new Declarations(Map.of(), Map.of(), merges).annotate(further, new HashSet<>());
+    }
+
+    private FileDescriptorSet annotate(FileDescriptorSet files, Set<String> left) {
         FileDescriptorSet.Builder annotated = files.toBuilder();
         for (FileDescriptorProto.Builder file : annotated.getFileBuilderList()) {
             String prefix = file.getPackage().isEmpty() ? "" : file.getPackage() + ".";
             file.getMessageTypeBuilderList().forEach(message -> annotate(message, prefix, left));
         }
-        left.stream().sorted().map(name -> name + ": " + problem(name, further)).forEach(problems::add);
         return annotated.build();
     }
 
@@ -125,7 +141,8 @@ public record Declarations(
                         && owner.getFieldList().stream()
                                 .anyMatch(field -> field.getName().equals(name.substring(dot + 1))));
         return exists
-                ? "it is not reachable from the root and can only stand in an Any, which is one value; leave its declaration out"
+                ? "it is not reachable from the root and can only stand in an Any, which has no nodes; leave its"
+                        + " declaration out, or give a list a merge key instead"
                 : "declared, but no field or message of the schema's files has this name";
     }
 

@@ -132,7 +132,7 @@ public final class TreeSchema {
         FileDescriptorSet files = declarations.addTo(SchemaFiles.of(type), further, undeclarable);
         Set<String> problems = new LinkedHashSet<>(undeclarable);
         NodeType root = new SchemaCompiler(files, problems).compile(prototype.getDefaultInstanceForType());
-        AnyTypes anyTypes = AnyTypes.of(type.getFile(), files, further);
+        AnyTypes anyTypes = AnyTypes.of(type.getFile(), files, declarations.addPoliciesTo(further));
         root.allowInAny(anyTypes.byName());
         return of(root, files, anyTypes, (annotated, types) -> {
             OwnerOptions stated = options.apply(annotated, types);

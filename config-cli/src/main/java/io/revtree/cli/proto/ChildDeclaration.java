@@ -53,7 +53,8 @@ public record ChildDeclaration(String field, List<String> key) {
         String problem = "--child " + field + " would have no effect, because " + owner;
         if (missing == null) {
             throw new CommandFault(problem + " is not reachable from the root " + schema
-                    + " through fields that can be children, unlike those in a map, a oneof or an Any; leave it out");
+                    + " through fields that can be children, unlike those in a map, a oneof or an Any; leave it out,"
+                    + " or align the elements of a list by --deep-merge and --merge-key");
         }
         if (!missing.isEmpty()) {
             throw new CommandFault(missing.stream()
