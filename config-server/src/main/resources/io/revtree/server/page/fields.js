@@ -65,7 +65,8 @@ const valueNow = ({values, now}, name) =>
 
 /**
  * Returns the additions to the lines of a nested field. A line names its commit only if that is not the one of the line that
- * it belongs to: the oldest commit below that line. A folded line names the newest commit inside.
+ * it belongs to: the oldest commit below that line. A commit with a single leaf is named at that leaf, and a folded line names
+ * the newest commit inside.
  * @param {Page} page
  * @param {Seen} seen
  * @param {ShownNode} node

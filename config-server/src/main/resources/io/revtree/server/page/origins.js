@@ -16,7 +16,7 @@ import {stateAt} from './steps.js';
  * @typedef {Source & {before: Values | null}} Origin
  */
 
-/** @typedef {{oldest: Source, newest: Source, leaves: number}} Sources the sources of the leaves at and below a position */
+/** @typedef {{oldest: Source, newest: Source, leaves: number}} Sources the sources below a position, and how many leaves the oldest set */
 
 /**
  * @typedef {object} Origins
@@ -60,9 +60,9 @@ function sourcesByPart(here, authors) {
     const {sequence} = arrival(source);
     for (let part = pointer; part; part = part.slice(0, part.lastIndexOf('/'))) {
       const known = parts.get(part) ?? {oldest: source, newest: source, leaves: 0};
-      if (sequence < arrival(known.oldest).sequence) known.oldest = source;
+      if (sequence < arrival(known.oldest).sequence) Object.assign(known, {oldest: source, leaves: 0});
       if (sequence > arrival(known.newest).sequence) known.newest = source;
-      known.leaves++;
+      if (sequence === arrival(known.oldest).sequence) known.leaves++;
       parts.set(part, known);
     }
   }

@@ -65,8 +65,13 @@ export async function putBackFrom(page, seen, earlier, steps) {
   if (!then || !now || isShifted)
     throw new Problem(409, `${shortLabel(steps)} has no earlier value: the node was new.`);
   let pair = Pair.of(then, now, change);
-  // An element that was new goes as a whole.
-  for (const step of steps) pair = (pair.hasParts || !pair.steps.length ? partAt(pair, step, 'after') : null) ?? pair;
+  for (const step of steps) {
+    // A value that was replaced comes back as a whole, and an element that was new goes as a whole.
+    const isNewMember = pair.before === undefined && typeof pair.steps.at(-1) === 'string';
+    if (isNewMember && typeof step === 'number')
+      pair = new Pair(undefined, pair.after[step], [], [...pair.steps, step], null);
+    else if (pair.hasParts || isNewMember) pair = partAt(pair, step, 'after') ?? pair;
+  }
   const [name] = steps;
   return edits.edit(
     page,

@@ -41,14 +41,23 @@ export function stateAt(path, commit) {
 }
 
 /**
- * Returns the state of a node at a commit that belongs to each of those given, or null where there is none.
- * @param {string} path
- * @param {Commit[]} commits
- * @param {(commit: Commit) => string} which
+ * Returns the states of a node before and after each commit of its log, by the ids of the commits. A commit that added or
+ * removed the node has none.
+ * @param {Place} place
+ * @param {(Commit & Partial<Changes>)[]} commits each with its first change
  */
-export async function statesOf(path, commits, which) {
-  const read = await Promise.all(commits.map((commit) => (which(commit) ? stateAt(path, which(commit)) : null)));
-  return new Map(commits.map((commit, i) => [commit.id, read[i]]));
+export async function pairsOf({path, list}, commits) {
+  /** @param {Commit & Partial<Changes>} commit */
+  const pair = async ({id, parents: [parent], changes: [change] = []}) => {
+    if (!parent) return null;
+    if (!list && change?.path !== path) return Pair.of({}, {}); // only descendants changed
+    if (!list) return change.kind === 'UPDATE' ? pairOf(change) : null;
+    // A child without a key has no change of its own.
+    const [before, after] = await Promise.all([stateAt(path, parent), stateAt(path, id)]);
+    return before && after && Pair.of(before, after);
+  };
+  const pairs = await Promise.all(commits.map(pair));
+  return new Map(commits.map(({id}, i) => [id, pairs[i]]));
 }
 
 /**
@@ -113,23 +122,13 @@ export function summary(changes) {
  * Shows the commits of a node with the values that they changed.
  * @param {string} path
  * @param {Log} log
- * @param {Map<string, Values | null>} before
- * @param {Map<string, Values | null>} after
+ * @param {Map<string, Pair | null>} pairs
  */
-export function steps(path, log, before, after) {
-  /** @param {Commit & Partial<Changes>} commit */
+export function steps(path, log, pairs) {
+  /** @param {Commit} commit */
   const entry = (commit) => {
-    const [old, now] = [before.get(commit.id), after.get(commit.id)];
-    const changed =
-      old && now
-        ? [
-            ...Pair.of(
-              old,
-              now,
-              commit.changes?.find((change) => change.path === path),
-            ).differences(),
-          ]
-        : [];
+    const pair = pairs.get(commit.id);
+    const changed = [...(pair?.differences() ?? [])];
     return html`<li>
       ${commitLink(commit)}
       <a class="then" href=${places.href(path, commit.id)} aria-label="State at ${commit.id.slice(0, 12)}"
@@ -138,7 +137,7 @@ export function steps(path, log, before, after) {
       ${
         changed.length
           ? html`<ul class="steps">
-              ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, now)}</li>`)}${changed.length > STEPS ? html`<li>and ${(changed.length - STEPS).toLocaleString('en')} more</li>` : nothing}
+              ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, pair?.after)}</li>`)}${changed.length > STEPS ? html`<li>and ${(changed.length - STEPS).toLocaleString('en')} more</li>` : nothing}
             </ul>`
           : nothing
       }

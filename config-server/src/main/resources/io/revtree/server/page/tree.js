@@ -11,7 +11,7 @@ import {form} from './form.js';
 import {commitAt, crumbs, past} from './heading.js';
 import {originsOf} from './origins.js';
 import {hasShifted} from './positions.js';
-import {stateAt, statesOf, steps} from './steps.js';
+import {pairsOf, stateAt, steps} from './steps.js';
 import {commitLink} from './values.js';
 
 const HISTORY = 6;
@@ -55,10 +55,7 @@ async function node(page, url, seen, isUpdate) {
   ]);
   const values = at ? then : now;
   if (!values) return null;
-  const [before, after] = await Promise.all([
-    statesOf(path, log.commits, (commit) => commit.parents[0]),
-    statesOf(path, log.commits, (commit) => commit.id),
-  ]);
+  const pairs = await pairsOf(place, log.commits);
 
   const isShifted = commit && (await hasShifted(place, commit.id, head));
   const previous = isUpdate && last.path === path ? last.values : null;
@@ -67,7 +64,7 @@ async function node(page, url, seen, isUpdate) {
   const isEdited = !at && url.searchParams.has('edit') && page.canWrite();
   const isPosition = place.in_container && !place.fields.some((field) => field.key);
   const [latest] = log.commits;
-  const earlier = before.get(latest?.id) && latest.parents[0];
+  const earlier = pairs.get(latest?.id) && latest.parents[0];
   const canUndo = !at && !isEdited && page.canWrite() && latest?.parents.length > 0;
   const remove = async () => {
     const made = await edits.remove(page, seen);
@@ -115,7 +112,7 @@ async function node(page, url, seen, isUpdate) {
       <h2>History</h2>
       ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}
     </div>
-    ${steps(path, log, before, after)}`;
+    ${steps(path, log, pairs)}`;
 }
 
 /** @param {Seen} seen */
