@@ -125,7 +125,7 @@ function offer(conflict, side, story, lists) {
   const isRun = conflict.values?.[side]?.count !== undefined;
   if (isNested(before) && (value === undefined || (isRun && !value.length)))
     return html`<span class="gone">${conflict.field ? 'Removed' : 'Removed, with everything inside'}</span>`;
-  if (story?.changes?.changes.length)
+  if (story?.changes?.changes.some(({path}) => path !== conflict.path))
     return changes(story.changes.changes, story.changes.change_count, {isLinked: false});
   if (!isNested(value)) return shown(value, valueOn(conflict, other));
   const pair = Pair.of(before, value);

@@ -15,6 +15,9 @@ const FEW_LINES = 3;
 /** A text that is longer than this has only its changed part marked, and this many characters around it. */
 const CONTEXT = 80;
 
+/** The beginning of a long dotted name, which a way leaves out. */
+const NAMESPACE = /^(\w+\.){2,}(?=\w{12,}$)/;
+
 /**
  * The additions of a view to a part that differs.
  * @typedef {object} Remarks
@@ -98,7 +101,7 @@ const wayLine = (way) =>
   html`<span class="key way"
     >${way.map(({steps, after}, i) => {
       const step = steps[steps.length - 1];
-      const name = typeof step === 'number' ? nameOf(after) : '';
+      const name = typeof step === 'number' ? nameOf(after).replace(NAMESPACE, '…') : '';
       return html`${i && typeof step === 'string' ? html`<i> › </i>` : nothing}<bdi>${typeof step === 'number' ? label([step]) : step}</bdi>${name ? html` <bdi class="name">${name}</bdi>` : nothing}`;
     })}:</span
   >`;
@@ -172,18 +175,24 @@ function pairLines(drawing, pair, depth, isWhole, neighbour) {
   }
   if (!pair.hasParts)
     return html`${stateLines(drawing, pair, 'before', depth)}${stateLines(drawing, pair, 'after', depth)}`;
-  if (step === undefined) return partLines(drawing, pair, depth, isWhole);
 
   const showsAll = isWhole || folds.get(`whole ${id}`) > 0;
   const way = showsAll || typeof step === 'number' ? [pair] : wayDown(pair);
   const end = way[way.length - 1];
+  if (!end.steps.length) return partLines(drawing, pair, depth, showsAll);
   const isOpen = folds.isOpen(id, true, Math.min(end.parts.length, FEW_MEMBERS));
-  const head = way.length > 1 ? wayLine(way) : key(step, after);
+  const head = way.length > 1 ? wayLine(way.filter((part) => part.steps.length)) : key(step, after);
   const hasSeveral = typeof step === 'number' && pair.parts.filter((part) => part.differs).length > 1;
   const side =
     way.length > 1
-      ? html`<button type="button" class="small quiet" @click=${() => folds.set(`whole ${id}`, 1)}>
-          Show every level
+      ? html`<button
+          type="button"
+          class="small levels"
+          aria-label="Show every level"
+          title="Show every level"
+          @click=${() => folds.set(`whole ${id}`, 1)}
+        >
+          ⋯
         </button>`
       : hasSeveral
         ? actionOf?.(pair)

@@ -90,7 +90,7 @@ export function typeName(value) {
 
 /**
  * Shows the name of an unfolded element, unless its next line has it.
- * @type {(step: Step, value: unknown) => unknown}
+ * @type {(step: Step | undefined, value: unknown) => unknown}
  */
 export const heading = (step, value) =>
   typeof step === 'number' && namingStep(value) !== stepsIn(value)[0]
