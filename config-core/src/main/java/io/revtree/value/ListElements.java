@@ -34,7 +34,7 @@ final class ListElements extends Parts {
         this.list = list;
         this.items = items;
         this.wrap = wrap;
-        this.mergeKey = whole.types.mergeKeys().apply(list);
+        this.mergeKey = whole.types.mergeKeys().of(list);
     }
 
     @Override
