@@ -11,6 +11,7 @@ import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.hooks.SeenChanges;
 import io.revtree.hooks.Worktree;
+import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
@@ -43,7 +44,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private final Repository repository;
     private final Branch branch;
-    private final MergePolicy policy;
     private final ConfigPath place;
     private final Worktree worktree;
 
@@ -146,7 +146,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         this.place = place;
         this.worktree = worktree;
         this.joined = joined;
-        this.policy = repository.settings().mergePolicy();
         this.author = repository.settings().author();
     }
 
@@ -321,7 +320,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             conflicts.addAll(changedConditions(head.tree(), began, edited));
-            return ThreeWayMerge.of(began.tree(), head.tree(), edited, policy);
+            return ThreeWayMerge.of(began.tree(), head.tree(), edited, mergeSettings(head));
         });
         conflicts.addAll(merged.conflicts());
         Tree next = merged.tree().seal();
@@ -370,7 +369,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             if (!changed.isEmpty()) {
                 throw new MergeConflictException(ThreeWayMerge.inPathOrder(changed, edited));
             }
-            return ThreeWayMerge.of(List.of(began.tree()), next, edited, policy, decide);
+            return ThreeWayMerge.of(List.of(began.tree()), next, edited, mergeSettings(branch.head()), decide);
         });
         Tree shown = merged.tree().seal();
         worktree.rebase(shown);
@@ -480,9 +479,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return new CommitOutcome(CommitOutcome.Kind.UNCHANGED, head, head.id());
     }
 
+    private MergeSettings mergeSettings(BranchHead head) {
+        return repository.mergeSettings(head.commit().schema());
+    }
+
     private Tree merged(BranchHead head, Base began, Tree made) {
         List<Conflict> changedConditions = changedConditions(head.tree(), began, made);
-        ThreeWayMerge.Merged merged = ThreeWayMerge.of(began.tree(), head.tree(), made, policy);
+        ThreeWayMerge.Merged merged = ThreeWayMerge.of(began.tree(), head.tree(), made, mergeSettings(head));
         if (changedConditions.isEmpty()) {
             return merged.orThrow().seal();
         }

@@ -1,24 +1,63 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two changes of the same place that cannot both be kept.
+ * Two changes of the same place that cannot both be kept. Conflicts are equal if their places and nodes are.
  *
- * @param path the absolute path of the node
+ * @param path the absolute path of the node; in a container without keys, with its position on our side
  * @param field the field by proto name, with dots for plain sub-messages; empty if the whole node conflicts. A oneof is
- *     one conflict, with the name of the first member that differs
+ *     one conflict, with the name of the first member that differs. With deep merges it is a {@link FieldPath} that names a
+ *     leaf or the start of a run of elements, by merge keys or else by the positions in the base
  * @param base the node in the common ancestor, or null if it did not exist; with several best common ancestors, in the
  *     newest of them
  * @param ours the node on the branch that is merged into, which for a transaction is what others committed; or null if
  *     it does not exist there
  * @param theirs the node on the side that is merged, which for a transaction is its own edit; or null if it does not
  *     exist there
+ * @param values the value of the field on each side; none if the whole node conflicts
  */
 public record Conflict(
         String path,
         String field,
         @Nullable Message base,
         @Nullable Message ours,
-        @Nullable Message theirs) {}
+        @Nullable Message theirs,
+        ConflictValues values) {
+
+    /**
+     * Creates a conflict without values.
+     *
+     * @param path the absolute path of the node
+     * @param field the field; empty if the whole node conflicts
+     * @param base the node in the common ancestor, or null
+     * @param ours the node on the branch that is merged into, or null
+     * @param theirs the node on the side that is merged, or null
+     */
+    public Conflict(
+            String path, String field, @Nullable Message base, @Nullable Message ours, @Nullable Message theirs) {
+        this(path, field, base, ours, theirs, ConflictValues.NONE);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof Conflict other
+                && path.equals(other.path)
+                && field.equals(other.field)
+                && Objects.equals(base, other.base)
+                && Objects.equals(ours, other.ours)
+                && Objects.equals(theirs, other.theirs);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(path, field, base, ours, theirs);
+    }
+
+    @Override
+    public String toString() {
+        return "Conflict[path=%s, field=%s, base=%s, ours=%s, theirs=%s]".formatted(path, field, base, ours, theirs);
+    }
+}

@@ -19,6 +19,7 @@ class PackageOrderTest {
     private static final List<String> ORDER = List.of(
             "io.revtree.thread",
             "io.revtree.align",
+            "io.revtree.diff3",
             "values and faults",
             "io.revtree.json",
             "io.revtree.wire",

@@ -2,7 +2,6 @@ package io.revtree.commit;
 
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
-import io.revtree.MergePolicy;
 import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.history.CommitObject;
@@ -98,9 +97,13 @@ public final class BranchMerge implements CommitAttempt {
         Tree ourTree = into.treeOf(head, repository.context(schema));
         List<Tree> baseTrees =
                 bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();
-        MergePolicy policy = repository.settings().mergePolicy();
         return new BranchUpdate.Merge(
-                ThreeWayMerge.of(baseTrees, ourTree, theirs.in(ourTree.context()), policy, decide)
+                ThreeWayMerge.of(
+                                baseTrees,
+                                ourTree,
+                                theirs.in(ourTree.context()),
+                                repository.mergeSettings(schema),
+                                decide)
                         .orThrow()
                         .seal(),
                 from,

@@ -7,6 +7,7 @@ import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.MergePolicy;
 import io.revtree.collection.EditOwner;
+import io.revtree.diff3.ListMerge;
 import io.revtree.prolly.Difference;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
@@ -15,9 +16,11 @@ import io.revtree.tree.Container;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
+import io.revtree.wire.DeepContent;
 import io.revtree.wire.FieldMerge;
 import io.revtree.wire.Fields;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,12 +30,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Three-way merge of two trees. A change of one side alone is taken; equal changes and equal removals count as one. Own
  * fields merge as {@link FieldMerge} describes, or as a whole if the policy or the type is ATOMIC. Keyed containers
  * merge key by key. A container without keys, and a child field that the schema does not know, are one value each.
+ * With deep merges, a container without keys merges by its children as {@link ListMerge} describes.
  *
  * <p>Conflicts are: a field changed differently, a node changed or extended on one side and removed on the other, and a
  * node added on both sides with different content. All of them are found, and the caller can decide each: a choice for
@@ -52,12 +57,21 @@ public final class ThreeWayMerge {
     /** Leaves every conflict. */
     public static final Function<Conflict, MergeChoice> UNDECIDED = conflict -> MergeChoice.LEAVE;
 
-    private final MergePolicy policy;
+    private static final Pattern POSITION = Pattern.compile("\\[(\\d+)]");
+
+    private final MergeSettings settings;
+
+    /** Null unless merges are deep. */
+    private final @Nullable DeepContent deep;
+
     private final Function<Conflict, MergeChoice> decide;
     private final List<Conflict> conflicts = new ArrayList<>();
 
-    private ThreeWayMerge(MergePolicy policy, Function<Conflict, MergeChoice> decide) {
-        this.policy = policy;
+    private ThreeWayMerge(MergeSettings settings, Function<Conflict, MergeChoice> decide) {
+        this.settings = settings;
+        this.deep = settings.schema().isDeepMerge()
+                ? new DeepContent(settings.schema().deepTypes())
+                : null;
         this.decide = decide;
     }
 
@@ -82,8 +96,8 @@ public final class ThreeWayMerge {
      * Merges {@code theirs} into {@code ours}. The base and ours must be sealed. Theirs need not be: applying a few
      * unsealed edits directly to ours costs less than sealing them and finding them again.
      */
-    public static Merged of(Tree base, Tree ours, Tree theirs, MergePolicy policy) {
-        return of(List.of(base), ours, theirs, policy, UNDECIDED);
+    public static Merged of(Tree base, Tree ours, Tree theirs, MergeSettings settings) {
+        return of(List.of(base), ours, theirs, settings, UNDECIDED);
     }
 
     /**
@@ -93,13 +107,13 @@ public final class ThreeWayMerge {
      * @param decide called once for each conflict
      */
     public static Merged of(
-            List<Tree> bases, Tree ours, Tree theirs, MergePolicy policy, Function<Conflict, MergeChoice> decide) {
+            List<Tree> bases, Tree ours, Tree theirs, MergeSettings settings, Function<Conflict, MergeChoice> decide) {
         if (bases.isEmpty()) {
             throw new IllegalArgumentException("a merge needs a base");
         }
         ours.keepSchema();
         theirs.keepSchema();
-        ThreeWayMerge merge = new ThreeWayMerge(policy, decide);
+        ThreeWayMerge merge = new ThreeWayMerge(settings, decide);
         TreeContext context = ours.context();
         Node root = merge.node(
                 ConfigPath.ROOT,
@@ -113,16 +127,26 @@ public final class ThreeWayMerge {
     public static List<Conflict> inPathOrder(Collection<Conflict> conflicts, Tree tree) {
         return conflicts.stream()
                 .sorted(Comparator.comparing((Conflict conflict) -> ConfigPath.parse(conflict.path()), tree.pathOrder())
-                        .thenComparing(Conflict::field))
+                        .thenComparing(conflict -> inNumberOrder(conflict.field())))
                 .toList();
     }
 
+    /** Returns a text by which {@code routes[9]} comes before {@code routes[10]}. */
+    private static String inNumberOrder(String field) {
+        return POSITION.matcher(field)
+                .replaceAll(position -> "[" + (char) ('0' + position.group(1).length()) + "$1]");
+    }
+
+    /** Lets the caller decide the conflict of a whole node. */
+    private MergeChoice choice(ConfigPath path, @Nullable Node base, @Nullable Node ours, @Nullable Node theirs) {
+        return choice(new Conflict(path.toString(), "", message(base), message(ours), message(theirs)));
+    }
+
     /** Lets the caller decide a conflict, and keeps it if it is left. */
-    private MergeChoice choice(
-            ConfigPath path, String field, @Nullable Node base, @Nullable Node ours, @Nullable Node theirs) {
-        Conflict conflict = new Conflict(path.toString(), field, message(base), message(ours), message(theirs));
+    MergeChoice choice(Conflict conflict) {
         MergeChoice choice = Objects.requireNonNull(
-                decide.apply(conflict), () -> "the function that decides conflicts returned null for " + path);
+                decide.apply(conflict),
+                () -> "the function that decides conflicts returned null for " + conflict.path());
         if (choice == MergeChoice.LEAVE) {
             conflicts.add(conflict);
         }
@@ -130,8 +154,8 @@ public final class ThreeWayMerge {
     }
 
     /** Merges a node that may be absent on any side. */
-    private @Nullable Node node(
-            ConfigPath path, List<? extends @Nullable Node> bases, @Nullable Node ours, @Nullable Node theirs) {
+    @Nullable
+    Node node(ConfigPath path, List<? extends @Nullable Node> bases, @Nullable Node ours, @Nullable Node theirs) {
         if (same(ours, theirs) || allSame(bases, theirs)) {
             return ours;
         }
@@ -146,13 +170,37 @@ public final class ThreeWayMerge {
             if (theirs != null && !theirs.isSealed()) {
                 return node(path, bases, ours, theirs.seal()); // once sealed, it may turn out to equal a base or ours
             }
-            return choice(path, "", bases.get(0), ours, theirs) == MergeChoice.THEIRS ? theirs : ours;
+            return whole(path, bases, ours, theirs);
         }
-        Node merged = own(path, baseValues, ours, theirs);
+        NodeConflicts places = new NodeConflicts(settings.schema(), path, baseValues.get(0), ours, theirs);
+        Node merged = own(path, places, baseValues, ours, theirs);
         for (int number : childNumbers(baseValues, ours, theirs)) {
-            merged = child(path, number, baseValues, ours, theirs, merged);
+            merged = child(path, places, number, baseValues, ours, theirs, merged);
         }
         return merged;
+    }
+
+    /** Merges a node that a base or a side lacks, and that both sides have changed. */
+    private @Nullable Node whole(
+            ConfigPath path, List<? extends @Nullable Node> bases, @Nullable Node ours, @Nullable Node theirs) {
+        if (deep != null) {
+            Reencodings contents = new Reencodings(deep);
+            if (ours != null && theirs != null && contents.isSame(ours, theirs)) {
+                return either(ours, theirs);
+            }
+            if (bases.stream().allMatch(base -> contents.isSame(base, theirs))) {
+                return ours;
+            }
+            if (bases.stream().allMatch(base -> contents.isSame(base, ours))) {
+                return theirs;
+            }
+        }
+        return choice(path, bases.get(0), ours, theirs) == MergeChoice.THEIRS ? theirs : ours;
+    }
+
+    /** Returns one of two sealed encodings of a node, the same one if they are swapped. */
+    static Node either(Node one, Node other) {
+        return one.id().compareTo(other.id()) <= 0 ? one : other;
     }
 
     private static boolean allSame(List<? extends @Nullable Node> bases, @Nullable Node side) {
@@ -168,30 +216,32 @@ public final class ThreeWayMerge {
         return one == other || (one != null && other != null && one.isSameAs(other));
     }
 
-    private Node own(ConfigPath path, List<Node> bases, Node ours, Node theirs) {
+    private Node own(ConfigPath path, NodeConflicts places, List<Node> bases, Node ours, Node theirs) {
         if (ours.ownEquals(theirs) || bases.stream().allMatch(theirs::ownEquals)) {
             return ours;
         }
         if (bases.stream().allMatch(ours::ownEquals)) {
             return ours.withOwn(theirs.own());
         }
-        if (policy == MergePolicy.ATOMIC || ours.type().isAtomic()) {
+        if (settings.policy() == MergePolicy.ATOMIC || ours.type().isAtomic()) {
+            if (deep != null && isOwnSame(ours, theirs)) {
+                return Arrays.compare(ours.own(), theirs.own()) <= 0 ? ours : ours.withOwn(theirs.own());
+            }
             if (isOwnSame(ours, theirs) || bases.stream().allMatch(base -> isOwnSame(base, theirs))) {
                 return ours;
             }
             if (bases.stream().allMatch(base -> isOwnSame(base, ours))) {
                 return ours.withOwn(theirs.own());
             }
-            return choice(path, "", bases.get(0), ours, theirs) == MergeChoice.THEIRS
-                    ? ours.withOwn(theirs.own())
-                    : ours;
+            return choice(path, bases.get(0), ours, theirs) == MergeChoice.THEIRS ? ours.withOwn(theirs.own()) : ours;
         }
         byte[] merged = FieldMerge.of(
                         ours.shape(),
+                        deep,
                         each(bases, Node::own),
                         ours.own(),
                         theirs.own(),
-                        field -> choice(path, field, bases.get(0), ours, theirs))
+                        place -> choice(places.inField(place)))
                 .own();
         return ours.withOwn(merged);
     }
@@ -199,8 +249,10 @@ public final class ThreeWayMerge {
     /**
      * Returns whether the own fields of both have the same values, even if they were written with different schemas.
      */
-    private static boolean isOwnSame(Node one, Node other) {
-        return Fields.changedPaths(one.shape(), one.own(), other.own()).isEmpty();
+    private boolean isOwnSame(Node one, Node other) {
+        return deep != null
+                ? new Reencodings(deep).isOwnSame(one, other)
+                : Fields.changedPaths(one.shape(), one.own(), other.own()).isEmpty();
     }
 
     private static Set<Integer> childNumbers(List<Node> bases, Node ours, Node theirs) {
@@ -216,10 +268,11 @@ public final class ThreeWayMerge {
     }
 
     /** Merges one child field into {@code merged}, which has the content of {@code ours} there. */
-    private Node child(ConfigPath path, int number, List<Node> bases, Node ours, Node theirs, Node merged) {
+    private Node child(
+            ConfigPath path, NodeConflicts places, int number, List<Node> bases, Node ours, Node theirs, Node merged) {
         ChildField field = ours.type().child(number);
         if (field == null || field.form() == ChildField.Form.LISTED) {
-            return value(path, number, field, bases, ours, theirs, merged);
+            return value(path, places, number, field, bases, ours, theirs, merged);
         }
         ConfigPath at = path.field(field.name());
         if (field.form() == ChildField.Form.KEYED) {
@@ -248,9 +301,10 @@ public final class ThreeWayMerge {
         return singles;
     }
 
-    /** Merges a child field that is one value: a container without keys, or a field that the schema does not know. */
+    /** Merges a container without keys, or a child field that the schema does not know. */
     private Node value(
             ConfigPath path,
+            NodeConflicts places,
             int number,
             @Nullable ChildField field,
             List<Node> bases,
@@ -262,9 +316,24 @@ public final class ThreeWayMerge {
         if (Child.isSame(mine, other) || bases.stream().allMatch(base -> Child.isSame(base.child(number), other))) {
             return merged;
         }
-        String name = field == null ? String.valueOf(number) : field.name();
-        if (bases.stream().allMatch(base -> Child.isSame(base.child(number), mine))
-                || choice(path, name, bases.get(0), ours, theirs) == MergeChoice.THEIRS) {
+        boolean isOursUnchanged = bases.stream().allMatch(base -> Child.isSame(base.child(number), mine));
+        if (!isOursUnchanged && deep != null && field != null) {
+            Container their = other instanceof Child.Many many ? many.container() : theirs.containerOrEmpty(field);
+            ChildListMerge list = new ChildListMerge(
+                    this,
+                    places,
+                    path.field(field.name()),
+                    field,
+                    settings.schema().mergeKey(field.descriptor()));
+            return merged.with(
+                    field,
+                    list.of(
+                            deep,
+                            each(bases, base -> base.containerOrEmpty(field)),
+                            ours.containerOrEmpty(field),
+                            their));
+        }
+        if (isOursUnchanged || choice(places.inChildren(number, field)) == MergeChoice.THEIRS) {
             return other == null ? merged.without(number) : merged.with(other);
         }
         return merged;

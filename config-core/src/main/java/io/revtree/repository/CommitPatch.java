@@ -2,9 +2,9 @@ package io.revtree.repository;
 
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
-import io.revtree.MergePolicy;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.history.CommitObject;
+import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.tree.HiddenChildren;
 import io.revtree.tree.Tree;
@@ -20,12 +20,10 @@ public final class CommitPatch {
 
     private final Tree before;
     private final Tree after;
-    private final MergePolicy policy;
 
-    private CommitPatch(Tree before, Tree after, MergePolicy policy) {
+    private CommitPatch(Tree before, Tree after) {
         this.before = before;
         this.after = after;
-        this.policy = policy;
     }
 
     /**
@@ -39,15 +37,12 @@ public final class CommitPatch {
             throw new RevisionNotFoundException(
                     "commit " + commit.id() + " created the tree; there is nothing before it to compare it with");
         }
-        return new CommitPatch(
-                repository.tree(parent),
-                repository.tree(commit),
-                repository.settings().mergePolicy());
+        return new CommitPatch(repository.tree(parent), repository.tree(commit));
     }
 
     /** Returns the patch that reverts this one. */
     public CommitPatch reversed() {
-        return new CommitPatch(after, before, policy);
+        return new CommitPatch(after, before);
     }
 
     /**
@@ -56,8 +51,8 @@ public final class CommitPatch {
      * @param decide called for each place where the tree has another value than the commit found there
      * @throws io.revtree.MergeConflictException if conflicts are left
      */
-    public Tree applyTo(Tree head, Function<Conflict, MergeChoice> decide) {
-        Tree merged = ThreeWayMerge.of(List.of(before), head, after.in(head.context()), policy, decide)
+    public Tree applyTo(Tree head, MergeSettings settings, Function<Conflict, MergeChoice> decide) {
+        Tree merged = ThreeWayMerge.of(List.of(before), head, after.in(head.context()), settings, decide)
                 .orThrow();
         return HiddenChildren.refuse(head, merged, after.context());
     }

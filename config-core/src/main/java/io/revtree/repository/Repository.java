@@ -11,6 +11,7 @@ import io.revtree.gate.Gate;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.hooks.TimeLimit;
+import io.revtree.merge.MergeSettings;
 import io.revtree.object.Envelope;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectReader;
@@ -384,6 +385,11 @@ public final class Repository {
 
     public Settings settings() {
         return settings;
+    }
+
+    /** Returns the ways to merge for a commit on a head that links a schema. */
+    public MergeSettings mergeSettings(BlobId schema) {
+        return new MergeSettings(settings().mergePolicy(), schemas().effective(schema));
     }
 
     /** Returns the context for the schema with which the tree was opened. */

@@ -32,7 +32,7 @@ final class SchemaCompiler {
 
     private static final Note NOTHING = new Note(null, FieldRole.OWN);
 
-    private static final Set<String> ONE_VALUE =
+    static final Set<String> ONE_VALUE =
             Set.of("google.protobuf.Any", "google.protobuf.Duration", "google.protobuf.Timestamp");
 
     private final Map<String, Note> notes = new HashMap<>();

@@ -11,6 +11,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.wire.Canonical;
+import io.revtree.wire.DeepTypes;
 import io.revtree.wire.FieldRole;
 import io.revtree.wire.MessageShape;
 import io.revtree.wire.Shapes;
@@ -41,6 +42,7 @@ public final class TreeSchema {
     private final SchemaTypes types;
     private final OwnerOptions options;
     private final boolean isDeepMerge;
+    private final DeepTypes deepTypes = new DeepMergeTypes(this);
 
     /** The numbers of the merge keys, by the full name of a message and the number of its list. */
     private final Map<String, Map<Integer, Integer>> mergeKeys = new HashMap<>();
@@ -195,6 +197,11 @@ public final class TreeSchema {
     /** Returns whether lists merge by element, and an Any like a sub-message. */
     public boolean isDeepMerge() {
         return isDeepMerge;
+    }
+
+    /** Returns the types in an Any and the merge keys, for deep merges. */
+    public DeepTypes deepTypes() {
+        return deepTypes;
     }
 
     /**

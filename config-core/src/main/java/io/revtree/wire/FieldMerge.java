@@ -2,6 +2,7 @@ package io.revtree.wire;
 
 import io.revtree.MergeChoice;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * number. A repeated field is one value. If both sides changed a value differently, that is a conflict, which the
  * caller can decide. If it is left, the result has the value of the side that is merged into.
  *
+ * <p>A deep merge also merges a repeated field by its elements, and an Any of one known type like a sub-message. Another
+ * encoding of the message in an Any is then no change, and a conflict names its element or map key.
+ *
  * <p>There can be several bases. A value that differs on the two sides merges cleanly if all bases agree with the same
  * side. It is a conflict if the merges with the single bases differ.
  *
@@ -28,12 +32,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FieldMerge {
 
-    private final Function<String, MergeChoice> decide;
+    /** Null unless the merge is deep. */
+    private final @Nullable DeepContent deep;
+
+    private final Function<FieldPlace, MergeChoice> decide;
 
     /** The conflicts by their fields, each with what was chosen. */
     private final Map<String, MergeChoice> choices = new LinkedHashMap<>();
 
-    private FieldMerge(Function<String, MergeChoice> decide) {
+    private FieldMerge(@Nullable DeepContent deep, Function<FieldPlace, MergeChoice> decide) {
+        this.deep = deep;
         this.decide = decide;
     }
 
@@ -41,7 +49,7 @@ public final class FieldMerge {
      * Result of a merge.
      *
      * @param own the merged fields in canonical form
-     * @param conflicts the fields whose conflicts are left, by proto name with dots for sub-messages. A oneof is one
+     * @param conflicts the fields whose conflicts are left, by their {@link FieldPlace#name names}. A oneof is one
      *     conflict; its name is that of the first member that differs
      */
     @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
@@ -50,85 +58,38 @@ public final class FieldMerge {
     /**
      * Merges {@code theirs} into {@code ours}, with at least one base.
      *
+     * @param deep null unless the merge is deep
      * @param decide called once for each field that conflicts
      */
     public static Merged of(
-            MessageShape shape, List<byte[]> bases, byte[] ours, byte[] theirs, Function<String, MergeChoice> decide) {
-        FieldMerge merge = new FieldMerge(decide);
-        ByteWriter out = new ByteWriter(Math.max(ours.length, theirs.length) + 16);
+            MessageShape shape,
+            @Nullable DeepContent deep,
+            List<byte[]> bases,
+            byte[] ours,
+            byte[] theirs,
+            Function<FieldPlace, MergeChoice> decide) {
+        FieldMerge merge = new FieldMerge(deep, decide);
         List<Slice> baseValues =
                 bases.stream().map(base -> Slice.stored(shape, base)).toList();
-        merge.message(shape, new Sides(baseValues, Slice.stored(shape, ours), Slice.stored(shape, theirs)), "", out);
+        Sides sides = new Sides(baseValues, Slice.stored(shape, ours), Slice.stored(shape, theirs));
         return new Merged(
-                out.toByteArray(),
+                merge.fields(shape, sides, FieldPlace.NODE).toByteArray(),
                 merge.choices.keySet().stream()
                         .filter(field -> merge.choices.get(field) == MergeChoice.LEAVE)
                         .toList());
     }
 
-    /** Returns the value that a conflicting field gets. All conflicts within one field have the same choice. */
-    private <T> T chosen(String field, T ours, T theirs) {
-        return choices.computeIfAbsent(field, decide) == MergeChoice.THEIRS ? theirs : ours;
-    }
-
-    /** One value in all bases and on both sides. */
-    private record Sides(List<Slice> bases, Slice ours, Slice theirs) {
-
-        /** Returns the value that wins if not both sides changed it differently; otherwise null. */
-        @Nullable
-        Slice winner() {
-            if (ours.holdsSame(theirs) || isUnchanged(theirs)) {
-                return ours;
-            }
-            return isUnchanged(ours) ? theirs : null;
-        }
-
-        /** Returns whether this side has not changed the value: all bases have the same. */
-        boolean isUnchanged(Slice side) {
-            for (Slice base : bases) {
-                if (!base.holdsSame(side)) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        boolean anyIsEmpty() {
-            return ours.isEmpty() || theirs.isEmpty() || bases.stream().anyMatch(Slice::isEmpty);
-        }
-
-        Sides each(UnaryOperator<Slice> part) {
-            return new Sides(bases.stream().map(part).toList(), part.apply(ours), part.apply(theirs));
-        }
-
-        /**
-         * Returns the messages inside a field, to merge them field by field; null if a base or a side does not have
-         * one.
-         */
-        @Nullable
-        Sides messages(FieldShape field) {
-            if (!field.isSingleMessage() || field.message == null || field.message.isAtomic()) {
-                return null;
-            }
-            List<Slice> baseValues = new ArrayList<>(bases.size());
-            for (Slice base : bases) {
-                Slice message = base.onlyMessage(field);
-                if (message == null) {
-                    return null;
-                }
-                baseValues.add(message);
-            }
-            Slice mine = ours.onlyMessage(field);
-            Slice other = theirs.onlyMessage(field);
-            return mine == null || other == null ? null : new Sides(baseValues, mine, other);
-        }
+    /** Returns the value that a conflicting field gets. All conflicts with one name have the same choice. */
+    <T> T chosen(FieldPlace place, T ours, T theirs) {
+        return choices.computeIfAbsent(place.name(), name -> decide.apply(place)) == MergeChoice.THEIRS ? theirs : ours;
     }
 
     /** The parts of a value in all bases and on both sides, by field number or map key. */
     private record Parts<K>(List<Map<K, Slice>> bases, Map<K, Slice> ours, Map<K, Slice> theirs) {
 
         static <K> Parts<K> of(Sides sides, Function<Slice, Map<K, Slice>> cut) {
-            return new Parts<>(sides.bases.stream().map(cut).toList(), cut.apply(sides.ours), cut.apply(sides.theirs));
+            return new Parts<>(
+                    sides.bases().stream().map(cut).toList(), cut.apply(sides.ours()), cut.apply(sides.theirs()));
         }
 
         void addKeysTo(Set<K> keys) {
@@ -146,112 +107,173 @@ public final class FieldMerge {
         }
     }
 
-    private void message(MessageShape shape, Sides sides, String prefix, ByteWriter out) {
+    /** Merges a message that all bases and both sides have: by its fields, or else as a whole. */
+    Slice within(MessageShape shape, Sides sides, FieldPlace place) {
+        Slice winner = deep == null ? sides.winner() : sides.winner(side -> normal(shape, side, place));
+        if (winner != null) {
+            return winner;
+        }
+        if (deep == null ? !shape.isAtomic() : !DeepContent.isOneValue(shape)) {
+            return fields(shape, sides, place);
+        }
+        Slice unpacked = deep != null && DeepContent.isAny(shape) ? any(deep, sides, place) : null;
+        return unpacked != null ? unpacked : chosen(place, sides.ours(), sides.theirs());
+    }
+
+    /** Merges the messages in an Any; returns null unless all have one known type that merges by its parts. */
+    private @Nullable Slice any(DeepContent content, Sides sides, FieldPlace place) {
+        DeepContent.Packed ours = content.unpack(sides.ours(), place.depth);
+        if (ours == null || DeepContent.isOneValue(ours.shape())) {
+            return null;
+        }
+        Sides messages = sides.all(side -> {
+            DeepContent.Packed packed = content.unpack(side, place.depth);
+            return packed != null && packed.url().holdsSame(ours.url()) ? packed.message() : null;
+        });
+        // JSON has a Struct in the member "value" of its Any.
+        FieldPlace inside = DeepContent.isFreeForm(ours.shape()) ? place.field("value") : place.inside();
+        return messages == null ? null : ours.with(fields(ours.shape(), messages, inside));
+    }
+
+    private Slice normal(MessageShape shape, Slice message, FieldPlace place) {
+        return deep == null ? message : deep.normal(shape, message, place.depth);
+    }
+
+    private Slice normalFields(MessageShape shape, Slice fields, FieldPlace place) {
+        return deep == null ? fields : deep.normalFields(shape, fields, place.depth);
+    }
+
+    private Slice fields(MessageShape shape, Sides sides, FieldPlace place) {
         Slice winner = sides.winner();
         if (winner != null) {
-            winner.writeTo(out);
-            return;
+            return winner;
         }
         Parts<Integer> runs = Parts.of(sides, Slice::runs);
         Set<Integer> numbers = new TreeSet<>();
         runs.addKeysTo(numbers);
-        Map<Integer, Map<Integer, Slice>> oneofs = oneofs(shape, numbers, runs, prefix);
+        Map<Integer, Map<Integer, Slice>> oneofs = switchedOneofs(shape, numbers, runs, place);
+        ByteWriter out = new ByteWriter();
         for (int number : numbers) {
             FieldShape field = shape.field(number);
-            Sides values = runs.at(number);
             Map<Integer, Slice> chosen = field == null ? null : oneofs.get(field.oneof);
-            boolean within = field != null && values.winner() == null && values.messages(field) != null;
-            if (chosen != null && !within) {
+            if (chosen != null) {
                 chosen.getOrDefault(number, Slice.EMPTY).writeTo(out);
             } else {
-                value(field, number, values, prefix, out);
+                field(shape, number, runs.at(number), place, out);
             }
         }
+        return Slice.of(out.toByteArray());
     }
 
-    /** Returns for each oneof the members of the winning side, if any side has a member. */
-    private Map<Integer, Map<Integer, Slice>> oneofs(
-            MessageShape shape, Set<Integer> numbers, Parts<Integer> runs, String prefix) {
-        Map<Integer, List<FieldShape>> changed = new TreeMap<>();
+    /** Returns the fields of the winning side for each oneof that has different members in the bases and on the sides. */
+    private Map<Integer, Map<Integer, Slice>> switchedOneofs(
+            MessageShape shape, Set<Integer> numbers, Parts<Integer> runs, FieldPlace place) {
+        Map<Integer, List<FieldShape>> members = new TreeMap<>();
         for (int number : numbers) {
             FieldShape field = shape.field(number);
             if (field != null && field.oneof != FieldShape.NO_ONEOF) {
-                changed.computeIfAbsent(field.oneof, oneof -> new ArrayList<>()).add(field);
+                members.computeIfAbsent(field.oneof, oneof -> new ArrayList<>()).add(field);
             }
         }
+        members.values().removeIf(fields -> fields.size() == 1);
         Map<Integer, Map<Integer, Slice>> chosen = new TreeMap<>();
-        changed.forEach((oneof, fields) -> {
+        members.forEach((oneof, fields) -> {
             boolean oursChanged = false;
             boolean theirsChanged = false;
             FieldShape differing = null;
             for (FieldShape field : fields) {
-                Sides sides = runs.at(field.number);
-                oursChanged |= !sides.isUnchanged(sides.ours);
-                theirsChanged |= !sides.isUnchanged(sides.theirs);
-                differing = differing == null && !sides.ours.holdsSame(sides.theirs) ? field : differing;
+                Sides sides = runs.at(field.number).each(side -> normalFields(shape, side, place));
+                oursChanged |= !sides.isUnchanged(sides.ours());
+                theirsChanged |= !sides.isUnchanged(sides.theirs());
+                differing = differing == null && !sides.ours().holdsSame(sides.theirs()) ? field : differing;
             }
-            boolean within = fields.size() == 1 && runs.at(fields.get(0).number).messages(fields.get(0)) != null;
-            Map<Integer, Slice> members = oursChanged ? runs.ours : runs.theirs;
-            if (oursChanged && theirsChanged && differing != null && !within) {
-                members = chosen(prefix + differing.name, runs.ours, runs.theirs);
+            // Where the sides are equal, each member merges by itself.
+            if (differing != null) {
+                Map<Integer, Slice> changed = oursChanged ? runs.ours : runs.theirs;
+                chosen.put(
+                        oneof,
+                        oursChanged && theirsChanged
+                                ? chosen(placeOf(shape, differing.number, place), runs.ours, runs.theirs)
+                                : changed);
             }
-            chosen.put(oneof, members);
         });
         return chosen;
     }
 
-    private void value(@Nullable FieldShape field, int number, Sides sides, String prefix, ByteWriter out) {
-        Slice winner = sides.winner();
+    private FieldPlace placeOf(MessageShape owner, int number, FieldPlace place) {
+        FieldShape field = owner.field(number);
+        if (field == null) {
+            return place.field(Integer.toString(number));
+        }
+        return deep != null && DeepContent.isFreeForm(owner) ? place.inside() : place.field(field.name);
+    }
+
+    private void field(MessageShape owner, int number, Sides sides, FieldPlace ownerPlace, ByteWriter out) {
+        Slice winner = sides.winner(side -> normalFields(owner, side, ownerPlace));
         if (winner != null) {
             winner.writeTo(out);
             return;
         }
-        String path = prefix + (field == null ? Integer.toString(number) : field.name);
-        Sides messages = field == null ? null : sides.messages(field);
-        if (field != null && field.message != null && messages != null) {
-            ByteWriter within = new ByteWriter();
-            message(field.message, messages, path + ".", within);
-            FieldWriter.message(field, within.toByteArray(), out);
-            return;
+        FieldShape field = owner.field(number);
+        FieldPlace place = placeOf(owner, number, ownerPlace);
+        Sides messages = field != null && field.isSingleMessage() && field.message != null
+                ? sides.all(side -> side.onlyMessage(field))
+                : null;
+        if (field != null && messages != null) {
+            FieldWriter.message(field, within(field.within(), messages, place).toByteArray(), out);
+        } else if (field != null && field.kind == FieldKind.MAP) {
+            map(field, DeepContent.isFreeForm(owner), sides, place, out);
+            whole(sides.each(side -> side.unknownPart(field)), place, out);
+        } else if (field != null && field.repeated && deep != null && field.role.isStored()) {
+            new ListFieldMerge(this, deep, field, sides, place).writeTo(out);
+            whole(sides.each(side -> side.unknownPart(field)), place, out);
+        } else {
+            whole(sides, place, out);
         }
-        if (field != null && field.kind == FieldKind.MAP) {
-            map(field, sides, path, out);
-            return;
-        }
-        chosen(path, sides.ours, sides.theirs).writeTo(out);
     }
 
-    private void map(FieldShape map, Sides sides, String path, ByteWriter out) {
+    private void whole(Sides sides, FieldPlace place, ByteWriter out) {
+        Slice winner = sides.winner();
+        (winner != null ? winner : chosen(place, sides.ours(), sides.theirs())).writeTo(out);
+    }
+
+    private void map(FieldShape map, boolean isStruct, Sides sides, FieldPlace place, ByteWriter out) {
         Parts<ByteBuffer> all = Parts.of(sides, Slice::entries);
         // a canonical map is ordered by its encoded keys, and the merged map keeps that order
         Set<ByteBuffer> keys = new TreeSet<>(FieldMerge::compareUnsigned);
         all.addKeysTo(keys);
+        Set<String> beforeDots = isStruct && deep != null ? beforeDots(keys) : Set.of();
         for (ByteBuffer key : keys) {
             Sides entries = all.at(key);
-            Slice winner = entries.winner();
-            if (winner == null && !entries.anyIsEmpty() && mergesWithin(map.mapValue())) {
-                ByteWriter within = new ByteWriter();
-                message(map.mapValue().within(), entries.each(Slice::entryMessage), path + ".", within);
-                FieldWriter.entry(map, entries.ours.entryKey(), within.toByteArray(), out);
-                continue;
-            }
+            Slice winner = entries.winner(side -> normalFields(map.within(), side, place));
             if (winner == null) {
-                winner = chosen(path, entries.ours, entries.theirs);
+                FieldPlace at = place;
+                if (deep != null) {
+                    String name =
+                            KeyTexts.of(map.mapKey(), entries.ours().isEmpty() ? entries.theirs() : entries.ours());
+                    at = place.entry(name, isStruct && !beforeDots.contains(name));
+                }
+                MessageShape value = map.mapValue().message;
+                if (value != null && !entries.anyIsEmpty()) {
+                    Slice merged = within(value, entries.each(Slice::entryMessage), at);
+                    FieldWriter.entry(map, entries.ours().entryKey(), merged.toByteArray(), out);
+                    continue;
+                }
+                winner = chosen(at, entries.ours(), entries.theirs());
             }
             if (!winner.isEmpty()) {
                 FieldWriter.message(map, winner.toByteArray(), out);
             }
         }
-        Sides rest = sides.each(side -> side.unknownPart(map));
-        Slice winner = rest.winner();
-        if (winner == null) {
-            winner = chosen(path, rest.ours, rest.theirs);
-        }
-        winner.writeTo(out);
     }
 
-    private static boolean mergesWithin(FieldShape value) {
-        return value.message != null && !value.message.isAtomic();
+    /** Returns the texts before the first dot in the keys of a Struct. After a dot, they could be read as the longer key. */
+    private static Set<String> beforeDots(Set<ByteBuffer> keys) {
+        return keys.stream()
+                .map(key -> StandardCharsets.UTF_8.decode(key.duplicate()).toString())
+                .filter(key -> key.contains("."))
+                .map(key -> key.substring(0, key.indexOf('.')))
+                .collect(Collectors.toSet());
     }
 
     private static int compareUnsigned(ByteBuffer left, ByteBuffer right) {

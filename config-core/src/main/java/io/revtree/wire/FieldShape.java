@@ -15,6 +15,9 @@ final class FieldShape {
 
     static final int NO_ONEOF = -1;
 
+    /** The declaration; that of the program if it has the field. */
+    final FieldDescriptor descriptor;
+
     final int number;
     final String name;
     final FieldRole role;
@@ -33,6 +36,7 @@ final class FieldShape {
     private final Set<Integer> enumValues;
 
     FieldShape(FieldDescriptor descriptor, FieldRole role, @Nullable MessageShape message) {
+        this.descriptor = descriptor;
         this.number = descriptor.getNumber();
         this.name = descriptor.getName();
         this.role = role;
@@ -71,6 +75,7 @@ final class FieldShape {
             FieldRole role,
             int oneof,
             @Nullable MessageShape message) {
+        this.descriptor = program.descriptor;
         this.number = tree.number;
         this.name = name;
         this.role = role;

@@ -1,6 +1,7 @@
 package io.revtree.wire;
 
 import com.google.protobuf.WireFormat;
+import java.util.List;
 
 /** Encoder for fields that contain canonical messages. */
 final class FieldWriter {
@@ -31,6 +32,23 @@ final class FieldWriter {
             tag(field.number, WireFormat.WIRETYPE_END_GROUP, out);
         } else {
             out.bytes(message);
+        }
+    }
+
+    /** Writes a list, given its elements as {@link Slice#elements} returns them. */
+    static void list(FieldShape list, List<Slice> elements, ByteWriter out) {
+        if (!list.kind.isPackable()) {
+            elements.forEach(element -> message(list, element.toByteArray(), out));
+        } else if (!list.packed) {
+            for (Slice element : elements) {
+                tag(list.number, list.kind.wireType, out);
+                element.writeTo(out);
+            }
+        } else if (!elements.isEmpty()) {
+            ByteWriter packed = new ByteWriter();
+            elements.forEach(element -> element.writeTo(packed));
+            tag(list.number, WireFormat.WIRETYPE_LENGTH_DELIMITED, out);
+            out.bytes(packed.toByteArray());
         }
     }
 

@@ -60,7 +60,8 @@ public final class Shapes {
         return shape;
     }
 
-    private MessageShape plain(Descriptor type) {
+    /** Returns the shape of a message inside a node. */
+    public MessageShape plain(Descriptor type) {
         MessageShape known = plain.get(type);
         if (known != null) {
             return known;

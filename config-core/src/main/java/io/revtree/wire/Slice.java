@@ -160,6 +160,23 @@ final class Slice {
         return values;
     }
 
+    /** Returns the elements in the run of a list, packed or not, without tags and lengths. */
+    List<Slice> elements(FieldShape list) {
+        List<Slice> values = upTo(unknownPart(list)).values();
+        if (!list.kind.isPackable()) {
+            return values;
+        }
+        List<Slice> elements = new ArrayList<>();
+        for (Slice value : values) {
+            for (int at = value.from; at < value.end; ) {
+                int next = FieldOccurrences.elementEnd(list, bytes, at, value.end);
+                elements.add(part(at, next));
+                at = next;
+            }
+        }
+        return elements;
+    }
+
     /** Returns the numbers in a run, packed or not. */
     List<Long> numbers() {
         List<Long> numbers = new ArrayList<>();

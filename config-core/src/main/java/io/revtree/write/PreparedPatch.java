@@ -64,6 +64,7 @@ public final class PreparedPatch implements PreparedCommit {
     }
 
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
-        return head -> new BranchUpdate.Change(patch.applyTo(head.tree(), decide));
+        return head -> new BranchUpdate.Change(patch.applyTo(
+                head.tree(), writer.repository().mergeSettings(head.commit().schema()), decide));
     }
 }

@@ -17,6 +17,8 @@ import io.revtree.sample.LogicalDevice;
 import io.revtree.sample.LogicalPort;
 import io.revtree.sample.Note;
 import io.revtree.sample.Voltha;
+import io.revtree.schema.Declarations;
+import io.revtree.schema.TreeSchema;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import io.revtree.tree.Trees;
@@ -50,6 +52,10 @@ class ThreeWayMergeTest {
                                     .addPorts(LogicalPort.newBuilder().setId("p")))
                             .build()),
             null);
+
+    private static final TreeSchema SCHEMA = TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE);
+    private static final MergeSettings FIELDS = new MergeSettings(MergePolicy.FIELDS, SCHEMA);
+    private static final MergeSettings ATOMIC = new MergeSettings(MergePolicy.ATOMIC, SCHEMA);
 
     private static Adapter adapter(String id, int level) {
         return Adapter.newBuilder()
@@ -97,8 +103,8 @@ class ThreeWayMergeTest {
 
     /** Checks that unsealed trees merge like sealed ones. */
     private static ThreeWayMerge.Merged merge(Tree base, Tree ours, Tree draft) {
-        ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, draft.seal(), MergePolicy.FIELDS);
-        ThreeWayMerge.Merged late = ThreeWayMerge.of(base, ours, draft, MergePolicy.FIELDS);
+        ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, draft.seal(), FIELDS);
+        ThreeWayMerge.Merged late = ThreeWayMerge.of(base, ours, draft, FIELDS);
         assertThat(late.conflicts()).isEqualTo(merged.conflicts());
         assertThat(late.tree().seal().id()).isEqualTo(merged.tree().seal().id());
         return merged;
@@ -206,7 +212,7 @@ class ThreeWayMergeTest {
                 base,
                 level("1", 1).apply(base).seal(),
                 vendor("1", "v").apply(base).seal(),
-                MergePolicy.ATOMIC);
+                ATOMIC);
         assertThat(paths(merged)).containsExactly("/adapters/1 ");
     }
 
@@ -299,9 +305,9 @@ class ThreeWayMergeTest {
         assertThat(merged(base, ours, base)).isEqualTo(ours.id());
         assertThat(merged(base, ours, ours)).isEqualTo(ours.id());
         assertThat(merged(ours, theirs, theirs)).isEqualTo(theirs.id());
-        ThreeWayMerge.Merged one = ThreeWayMerge.of(base, ours, theirs, MergePolicy.FIELDS);
+        ThreeWayMerge.Merged one = ThreeWayMerge.of(base, ours, theirs, FIELDS);
         assertThat(merge(base, ours, draft).conflicts()).isEqualTo(one.conflicts());
-        ThreeWayMerge.Merged other = ThreeWayMerge.of(base, theirs, ours, MergePolicy.FIELDS);
+        ThreeWayMerge.Merged other = ThreeWayMerge.of(base, theirs, ours, FIELDS);
         assertThat(paths(one)).isEqualTo(paths(other));
         if (one.conflicts().isEmpty()) {
             assertThat(one.tree().seal().id()).isEqualTo(other.tree().seal().id());
@@ -319,7 +325,7 @@ class ThreeWayMergeTest {
         Tree ours = vendor("4", "two").apply(level("1", 4).apply(one)).seal();
         Tree theirs = vendor("3", "one").apply(level("2", 4).apply(other)).seal();
         ThreeWayMerge.Merged merged =
-                ThreeWayMerge.of(List.of(one, other), ours, theirs, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED);
+                ThreeWayMerge.of(List.of(one, other), ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED);
         assertThat(merged.conflicts()).isEmpty();
         assertThat(merged.tree().seal().id())
                 .isEqualTo(level("2", 4).apply(ours).seal().id());
@@ -334,8 +340,7 @@ class ThreeWayMergeTest {
         Tree ours = level("5", 0).apply(one).seal();
         Tree theirs = level("5", 0).apply(other).seal();
         for (List<Tree> bases : List.of(List.of(one, other), List.of(other, one))) {
-            ThreeWayMerge.Merged merged =
-                    ThreeWayMerge.of(bases, ours, theirs, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED);
+            ThreeWayMerge.Merged merged = ThreeWayMerge.of(bases, ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED);
             assertThat(paths(merged)).containsExactly("/adapters/1 config.log_level", "/adapters/9 ", "/adapters/x ");
             Conflict conflict = merged.conflicts().get(0);
             assertThat(conflict.base()).isEqualTo(bases.get(0).read(path("/adapters/1"), 0));
@@ -363,12 +368,11 @@ class ThreeWayMergeTest {
                 .addPackedNumbers(2)
                 .build());
         for (List<Tree> bases : List.of(List.of(one, other), List.of(other, one))) {
-            ThreeWayMerge.Merged merged =
-                    ThreeWayMerge.of(bases, one, other, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED);
+            ThreeWayMerge.Merged merged = ThreeWayMerge.of(bases, one, other, FIELDS, ThreeWayMerge.UNDECIDED);
             assertThat(merged.conflicts())
                     .extracting(Conflict::field)
                     .containsExactly("code", "labels", "nested.an_int32", "packed_numbers");
-            assertThat(paths(ThreeWayMerge.of(bases, one, other, MergePolicy.ATOMIC, ThreeWayMerge.UNDECIDED)))
+            assertThat(paths(ThreeWayMerge.of(bases, one, other, ATOMIC, ThreeWayMerge.UNDECIDED)))
                     .containsExactly("/inventory/everything ");
         }
         assertThat(merged(one, one, other)).isEqualTo(other.id());
@@ -387,17 +391,17 @@ class ThreeWayMergeTest {
         Tree ours = mixed(random, one, other);
         Tree theirs = mixed(random, one, other);
         ThreeWayMerge.Merged both =
-                ThreeWayMerge.of(List.of(one, other), ours, theirs, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED);
+                ThreeWayMerge.of(List.of(one, other), ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED);
         ThreeWayMerge.Merged turned =
-                ThreeWayMerge.of(List.of(other, one), ours, theirs, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED);
+                ThreeWayMerge.of(List.of(other, one), ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED);
         ThreeWayMerge.Merged swapped =
-                ThreeWayMerge.of(List.of(other, one), theirs, ours, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED);
+                ThreeWayMerge.of(List.of(other, one), theirs, ours, FIELDS, ThreeWayMerge.UNDECIDED);
         assertThat(paths(turned)).isEqualTo(paths(both));
         assertThat(paths(swapped)).isEqualTo(paths(both));
         assertThat(turned.tree().seal().id()).isEqualTo(both.tree().seal().id());
 
-        ThreeWayMerge.Merged first = ThreeWayMerge.of(one, ours, theirs, MergePolicy.FIELDS);
-        ThreeWayMerge.Merged second = ThreeWayMerge.of(other, ours, theirs, MergePolicy.FIELDS);
+        ThreeWayMerge.Merged first = ThreeWayMerge.of(one, ours, theirs, FIELDS);
+        ThreeWayMerge.Merged second = ThreeWayMerge.of(other, ours, theirs, FIELDS);
         boolean agree = first.conflicts().isEmpty()
                 && second.conflicts().isEmpty()
                 && first.tree().seal().id().equals(second.tree().seal().id());
@@ -412,21 +416,20 @@ class ThreeWayMergeTest {
                     .as("seed %s", seed)
                     .allMatch(place -> paths(both).stream().anyMatch(place::startsWith));
         }
-        assertThat(ThreeWayMerge.of(List.of(one, one), ours, theirs, MergePolicy.FIELDS, ThreeWayMerge.UNDECIDED)
+        assertThat(ThreeWayMerge.of(List.of(one, one), ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED)
                         .conflicts())
                 .isEqualTo(first.conflicts());
     }
 
     /** Returns a side as criss-cross merges leave it: one of the bases or a merge of both, with a few edits or none. */
     private Tree mixed(Random random, Tree one, Tree other) {
-        Tree merged =
-                ThreeWayMerge.of(base, one, other, MergePolicy.FIELDS).tree().seal();
+        Tree merged = ThreeWayMerge.of(base, one, other, FIELDS).tree().seal();
         Tree from = List.of(one, other, merged, merged).get(random.nextInt(4));
         return random.nextBoolean() ? from : edited(random, from).seal();
     }
 
     private static Object merged(Tree base, Tree ours, Tree theirs) {
-        ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, theirs, MergePolicy.FIELDS);
+        ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, theirs, FIELDS);
         assertThat(merged.conflicts()).isEmpty();
         return merged.tree().seal().id();
     }

@@ -37,7 +37,7 @@ class FieldMergeCasesTest {
     }
 
     private FieldMerge.Merged merge(Message base, Message ours, Message theirs) {
-        return FieldMerge.of(shape, List.of(own(base)), own(ours), own(theirs), field -> MergeChoice.LEAVE);
+        return FieldMerge.of(shape, null, List.of(own(base)), own(ours), own(theirs), field -> MergeChoice.LEAVE);
     }
 
     private void merges(Message base, Message ours, Message theirs, Message expected) {

@@ -47,8 +47,9 @@ class FieldMergeTest {
                 byte[] b = Canonical.encode(type.shape(), base.toByteArray());
                 byte[] x = Canonical.encode(type.shape(), changed(base, random).toByteArray());
                 byte[] y = Canonical.encode(type.shape(), changed(base, random).toByteArray());
-                FieldMerge.Merged one = FieldMerge.of(type.shape(), List.of(b), x, y, field -> MergeChoice.LEAVE);
-                FieldMerge.Merged other = FieldMerge.of(type.shape(), List.of(b), y, x, field -> MergeChoice.LEAVE);
+                FieldMerge.Merged one = FieldMerge.of(type.shape(), null, List.of(b), x, y, field -> MergeChoice.LEAVE);
+                FieldMerge.Merged other =
+                        FieldMerge.of(type.shape(), null, List.of(b), y, x, field -> MergeChoice.LEAVE);
                 String what = "seed %d, round %d of %s".formatted(seed, round, type);
                 assertThat(Canonical.encode(type.shape(), one.own())).as(what).isEqualTo(one.own());
                 assertThat(one.conflicts()).as(what).containsExactlyInAnyOrderElementsOf(other.conflicts());
@@ -78,10 +79,14 @@ class FieldMergeTest {
                 byte[] y = random.nextBoolean()
                         ? c
                         : Canonical.encode(type.shape(), changed(base, random).toByteArray());
-                FieldMerge.Merged first = FieldMerge.of(type.shape(), List.of(b), x, y, field -> MergeChoice.LEAVE);
-                FieldMerge.Merged second = FieldMerge.of(type.shape(), List.of(c), x, y, field -> MergeChoice.LEAVE);
-                FieldMerge.Merged both = FieldMerge.of(type.shape(), List.of(b, c), x, y, field -> MergeChoice.LEAVE);
-                FieldMerge.Merged turned = FieldMerge.of(type.shape(), List.of(c, b), y, x, field -> MergeChoice.LEAVE);
+                FieldMerge.Merged first =
+                        FieldMerge.of(type.shape(), null, List.of(b), x, y, field -> MergeChoice.LEAVE);
+                FieldMerge.Merged second =
+                        FieldMerge.of(type.shape(), null, List.of(c), x, y, field -> MergeChoice.LEAVE);
+                FieldMerge.Merged both =
+                        FieldMerge.of(type.shape(), null, List.of(b, c), x, y, field -> MergeChoice.LEAVE);
+                FieldMerge.Merged turned =
+                        FieldMerge.of(type.shape(), null, List.of(c, b), y, x, field -> MergeChoice.LEAVE);
                 String what = "seed %d, round %d of %s".formatted(seed, round, type);
                 boolean agree = first.conflicts().isEmpty()
                         && second.conflicts().isEmpty()
@@ -129,7 +134,7 @@ class FieldMergeTest {
 
     private static FieldMerge.Merged merge(Everything base, Everything ours, Everything theirs) {
         return FieldMerge.of(
-                EVERYTHING.shape(), List.of(own(base)), own(ours), own(theirs), field -> MergeChoice.LEAVE);
+                EVERYTHING.shape(), null, List.of(own(base)), own(ours), own(theirs), field -> MergeChoice.LEAVE);
     }
 
     private static byte[] own(Message message) {

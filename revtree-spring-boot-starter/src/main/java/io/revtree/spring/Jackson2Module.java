@@ -18,6 +18,7 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
+import io.revtree.ConflictValues;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import java.io.IOException;
@@ -34,6 +35,7 @@ final class Jackson2Module extends SimpleModule {
         super("revtree");
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
+        addSerializer(ConflictValues.class, new ConflictValuesSerializer());
         addSerializer(ChangeId.class, ToStringSerializer.instance);
         addSerializer(CommitId.class, ToStringSerializer.instance);
         addSerializer(RevisionId.class, ToStringSerializer.instance);
@@ -53,6 +55,19 @@ final class Jackson2Module extends SimpleModule {
                         : null;
             }
         });
+    }
+
+    private static final class ConflictValuesSerializer extends StdSerializer<ConflictValues> {
+
+        ConflictValuesSerializer() {
+            super(ConflictValues.class);
+        }
+
+        @Override
+        public void serialize(ConflictValues values, JsonGenerator generator, SerializerProvider provider)
+                throws IOException {
+            provider.defaultSerializeValue(MessageJson.sides(values), generator);
+        }
     }
 
     private static final class MessageSerializer extends StdSerializer<Message> {

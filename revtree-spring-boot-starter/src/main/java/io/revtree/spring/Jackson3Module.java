@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
+import io.revtree.ConflictValues;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class Jackson3Module extends SimpleModule {
         super("revtree");
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
+        addSerializer(ConflictValues.class, new ConflictValuesSerializer());
         addSerializer(ChangeId.class, ToStringSerializer.instance);
         addSerializer(CommitId.class, ToStringSerializer.instance);
         addSerializer(RevisionId.class, ToStringSerializer.instance);
@@ -58,6 +60,18 @@ final class Jackson3Module extends SimpleModule {
                 return GeneratedMessages.isGenerated(type);
             }
         });
+    }
+
+    private static final class ConflictValuesSerializer extends StdSerializer<ConflictValues> {
+
+        ConflictValuesSerializer() {
+            super(ConflictValues.class);
+        }
+
+        @Override
+        public void serialize(ConflictValues values, JsonGenerator generator, SerializationContext provider) {
+            provider.writeValue(generator, MessageJson.sides(values));
+        }
     }
 
     private static final class MessageSerializer extends StdSerializer<Message> {

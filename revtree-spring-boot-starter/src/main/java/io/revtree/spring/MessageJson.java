@@ -2,7 +2,11 @@ package io.revtree.spring;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
+import io.revtree.ConflictValue;
+import io.revtree.ConflictValues;
 import io.revtree.json.JsonCodec;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** JSON of protobuf messages, as the command line of Revtree prints and reads it. Thread-safe. */
@@ -29,5 +33,14 @@ final class MessageJson {
      */
     Message read(String json, Message prototype) {
         return GeneratedMessages.as(prototype, codec.read(json, prototype.getDescriptorForType()));
+    }
+
+    /** Returns the values of a conflict by their sides; null where a side has none. */
+    static Map<String, @Nullable ConflictValue> sides(ConflictValues values) {
+        Map<String, @Nullable ConflictValue> sides = new LinkedHashMap<>();
+        sides.put("base", values.base());
+        sides.put("ours", values.ours());
+        sides.put("theirs", values.theirs());
+        return sides;
     }
 }

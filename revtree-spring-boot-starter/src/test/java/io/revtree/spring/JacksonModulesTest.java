@@ -8,6 +8,8 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.Conflict;
+import io.revtree.ConflictValue;
+import io.revtree.ConflictValues;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
 import io.revtree.examples.access.LogLevel;
@@ -114,6 +116,9 @@ class JacksonModulesTest {
                     .contains("\"path\":\"/adapters/a\"", "\"kind\":\"ADD\"", "\"before\":null", "\"after\":" + TEXT);
             assertThat(mapper.write(new Conflict("/adapters/a", "", null, ADAPTER, null)))
                     .contains("\"ours\":" + TEXT);
+            ConflictValues values = ConflictValues.of(null, new ConflictValue("id", "/id", 0, "1"), null);
+            assertThat(mapper.write(new Conflict("/adapters/a", "id", ADAPTER, ADAPTER, ADAPTER, values)))
+                    .contains("\"values\":{\"base\":null,\"ours\":{", "\"pointer\":\"/id\"");
         }
     }
 }

@@ -12,6 +12,8 @@ import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
+import io.revtree.ConflictValue;
+import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
 import io.revtree.RevisionId;
@@ -21,6 +23,7 @@ import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.json.TreeJson;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -137,15 +140,46 @@ record Answers(Schemas schemas) {
     }
 
     List<Conflict> conflicts(JsonObject answer) {
-        return list(
-                answer,
-                "conflicts",
-                conflict -> new Conflict(
-                        text(conflict, "path"),
-                        Objects.requireNonNullElse(textOrNull(conflict, "field"), ""),
-                        nodeOrNull(conflict, "base"),
-                        nodeOrNull(conflict, "ours"),
-                        nodeOrNull(conflict, "theirs")));
+        List<Conflict> conflicts = new ArrayList<>();
+        for (JsonObject conflict : list(answer, "conflicts", each -> each)) {
+            String path = text(conflict, "path");
+            String field = Objects.requireNonNullElse(textOrNull(conflict, "field"), "");
+            ConflictValues values = field.isEmpty() || !conflict.has("values")
+                    ? ConflictValues.NONE
+                    : conflictValues(member(conflict, "values").getAsJsonObject());
+            // The server does not repeat a node for all of its conflicts.
+            Conflict last = field.isEmpty() || conflict.has("ours") || conflicts.isEmpty()
+                    ? null
+                    : conflicts.get(conflicts.size() - 1);
+            conflicts.add(
+                    last != null
+                            ? new Conflict(path, field, last.base(), last.ours(), last.theirs(), values)
+                            : new Conflict(
+                                    path,
+                                    field,
+                                    nodeOrNull(conflict, "base"),
+                                    nodeOrNull(conflict, "ours"),
+                                    nodeOrNull(conflict, "theirs"),
+                                    values));
+        }
+        return conflicts;
+    }
+
+    private static ConflictValues conflictValues(JsonObject values) {
+        return ConflictValues.of(
+                conflictValue(values, "base"), conflictValue(values, "ours"), conflictValue(values, "theirs"));
+    }
+
+    private static @Nullable ConflictValue conflictValue(JsonObject values, String side) {
+        if (!values.has(side)) {
+            return null;
+        }
+        JsonObject value = member(values, side).getAsJsonObject();
+        return new ConflictValue(
+                text(value, "field"),
+                text(value, "pointer"),
+                value.has("count") ? (int) number(value, "count") : 0,
+                member(value, "value").toString());
     }
 
     static List<Violation> violations(JsonObject answer) {

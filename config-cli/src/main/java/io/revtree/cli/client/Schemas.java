@@ -54,7 +54,12 @@ final class Schemas {
                         Answers.text(object, "@schema"),
                         id -> define(Answers.text(object, "@root"), files.getAsString()));
             }
-            object.asMap().values().forEach(this::learn);
+            // The values of a conflict are plain JSON, in which users choose the names.
+            object.asMap().forEach((name, member) -> {
+                if (!name.equals("values") || member.isJsonArray()) {
+                    learn(member);
+                }
+            });
         }
     }
 

@@ -2,15 +2,27 @@ package io.revtree.cli.format;
 
 import com.google.protobuf.Message;
 import io.revtree.Conflict;
+import io.revtree.ConflictValue;
+import io.revtree.FieldPath;
 import io.revtree.cli.terminal.Output;
-import io.revtree.json.FieldValues;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints conflicts as lines: {@code !} and the path, then the values in the base, on our side and on their side. */
+/**
+ * Prints conflicts as lines: {@code !} and the place, then the values in the base, on our side and on their side. A long value is
+ * cut to the part where it differs from the others.
+ */
 public final class ConflictLines {
+
+    private static final List<String> SIDES = List.of("base", "ours", "theirs");
+
+    private static final int VALUE_CHARS_MAX = 100;
+    private static final int EXCERPT_CHARS = 70;
+    private static final int CONTEXT_CHARS = 25;
 
     private final Json json;
     private final Output out;
@@ -29,31 +41,90 @@ public final class ConflictLines {
 
     /** Returns the path of a conflict, followed by the field if there is one. */
     public static String place(Conflict conflict) {
-        String field = field(conflict);
-        return conflict.path() + (field.isEmpty() ? "" : " " + field);
+        FieldPath field = field(conflict, values(conflict));
+        return place(conflict, field);
     }
 
-    private static String field(Conflict conflict) {
-        return Stream.of(conflict.ours(), conflict.theirs(), conflict.base())
+    private static String place(Conflict conflict, FieldPath field) {
+        return conflict.path() + (field.steps().isEmpty() ? "" : " " + field);
+    }
+
+    private static List<@Nullable ConflictValue> values(Conflict conflict) {
+        return Arrays.asList(
+                conflict.values().base(),
+                conflict.values().ours(),
+                conflict.values().theirs());
+    }
+
+    /** Returns the field of the values. Without deep merges, a conflict can name a part of a map's value, but not its key. */
+    private static FieldPath field(Conflict conflict, List<@Nullable ConflictValue> values) {
+        List<FieldPath.Step> steps = FieldPath.parse(conflict.field()).steps();
+        int length = values.stream()
                 .filter(Objects::nonNull)
-                .findFirst()
-                .map(node -> conflict.field().isEmpty()
-                        ? ""
-                        : FieldValues.valuePath(node.getDescriptorForType(), conflict.field()))
-                .orElse("");
+                .mapToInt(value -> FieldPath.parse(value.field()).steps().size())
+                .max()
+                .orElse(steps.size());
+        return new FieldPath(steps.subList(0, Math.min(length, steps.size())));
     }
 
     private String line(Conflict conflict) {
-        String field = field(conflict);
-        return out.style().conflict("! " + place(conflict)) + ": base "
-                + value(conflict.base(), field) + ", ours " + value(conflict.ours(), field) + ", theirs "
-                + value(conflict.theirs(), field);
+        List<@Nullable ConflictValue> values = values(conflict);
+        FieldPath field = field(conflict, values);
+        boolean isRun = values.stream().anyMatch(value -> value != null && value.count() > 0);
+        List<String> texts = conflict.field().isEmpty()
+                ? Stream.of(conflict.base(), conflict.ours(), conflict.theirs())
+                        .map(this::node)
+                        .toList()
+                : values.stream()
+                        .map(value -> value != null ? value.json() : isRun ? "[]" : "unset")
+                        .toList();
+        List<String> sides = new ArrayList<>();
+        for (int side = 0; side < SIDES.size(); side++) {
+            ConflictValue value = values.get(side);
+            sides.add(SIDES.get(side) + " " + excerpt(texts.get(side), texts)
+                    + (value == null ? "" : note(value, field)));
+        }
+        return out.style().conflict("! " + place(conflict, field)) + ": " + String.join(", ", sides);
     }
 
-    private String value(@Nullable Message side, String field) {
-        if (side == null) {
-            return "absent";
+    private String node(@Nullable Message node) {
+        return node == null ? "absent" : json.line(node);
+    }
+
+    /** Returns a remark with the length of a run that is cut, and with the steps in which a side's place differs. */
+    private static String note(ConflictValue value, FieldPath field) {
+        List<String> notes = new ArrayList<>();
+        if (value.count() > 1 && value.json().length() > VALUE_CHARS_MAX) {
+            notes.add(value.count() + " elements");
         }
-        return field.isEmpty() ? json.line(side) : json.value(side, field);
+        List<FieldPath.Step> own = FieldPath.parse(value.field()).steps();
+        for (int i = 0; i < field.steps().size() && own.size() == field.steps().size(); i++) {
+            FieldPath.Step step = own.get(i);
+            if (step.getClass() == field.steps().get(i).getClass()
+                    && !step.equals(field.steps().get(i))) {
+                int from = step instanceof FieldPath.Index && i > 0 ? i - 1 : i;
+                notes.add("in " + new FieldPath(own.subList(from, i + 1)));
+            }
+        }
+        return notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")";
+    }
+
+    /** Returns a text, or its part around the last place at which another text begins to differ from it. */
+    private static String excerpt(String text, List<String> all) {
+        if (text.length() <= VALUE_CHARS_MAX) {
+            return text;
+        }
+        int difference = all.stream()
+                .mapToInt(other -> Arrays.mismatch(text.toCharArray(), other.toCharArray()))
+                .max()
+                .orElse(0);
+        int from = Math.min(difference - CONTEXT_CHARS, text.length() - EXCERPT_CHARS);
+        from = from < CONTEXT_CHARS / 2 ? 0 : wholeCharacter(text, from);
+        int to = wholeCharacter(text, Math.min(text.length(), from + EXCERPT_CHARS));
+        return (from > 0 ? "…" : "") + text.substring(from, to) + (to < text.length() ? "…" : "");
+    }
+
+    private static int wholeCharacter(String text, int at) {
+        return at < text.length() && Character.isLowSurrogate(text.charAt(at)) ? at - 1 : at;
     }
 }

@@ -1,5 +1,7 @@
 package io.revtree.cli.client;
 
+import java.util.Arrays;
+import io.revtree.ConflictValues;
 import static io.revtree.cli.client.ServedSite.COMMIT;
 import static io.revtree.cli.client.ServedSite.DRY_RUN;
 import static io.revtree.cli.client.ServedSite.assigning;
@@ -102,6 +104,9 @@ class SameAnswersTest {
 
     /** Returns all that an answer has. A message shows its bytes, and the names and types of its schema. */
     private static String shown(@Nullable Object answer, TreeService service) {
+        if (service instanceof ConflictValues values) {
+            return Arrays.asList(values.base(), values.ours(), values.theirs()).toString();
+        }
         if (answer instanceof Message message) {
             return HexFormat.of().formatHex(message.toByteArray())
                     + service.codec().line(message);

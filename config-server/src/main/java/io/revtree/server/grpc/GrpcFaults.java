@@ -110,11 +110,14 @@ final class GrpcFaults {
             details.setTransaction(unknown.transactionId().toString());
         } else if (fault instanceof MergeConflictException conflict) {
             details.addAllConflicts(first(
-                    conflict.conflicts().stream().map(TreeMessages::conflict),
+                    TreeMessages.conflicts(conflict.conflicts()),
                     whole -> whole.toBuilder()
                             .clearBase()
                             .clearOurs()
                             .clearTheirs()
+                            .clearBaseValue()
+                            .clearOursValue()
+                            .clearTheirsValue()
                             .build()));
         } else if (fault instanceof RuleViolationException refused) {
             details.setViolationCount(refused.violationCount())

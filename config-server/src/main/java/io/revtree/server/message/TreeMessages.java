@@ -7,16 +7,19 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
+import io.revtree.ConflictValue;
 import io.revtree.DeletedBranch;
 import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.RepeatedNodes;
 import io.revtree.service.WatchEvent;
 import io.revtree.v1.TreeProtos;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translation of the answers of the service into the messages of {@code revtree/v1/tree.proto}. */
@@ -68,7 +71,7 @@ public final class TreeMessages {
                 .setOutcome(outcome.kind().name())
                 .setChangeId(Objects.toString(outcome.changeId(), ""))
                 .setViolationCount(outcome.violationCount());
-        outcome.conflicts().forEach(conflict -> result.addConflicts(conflict(conflict)));
+        conflicts(outcome.conflicts()).forEach(result::addConflicts);
         outcome.violations().forEach(violation -> result.addViolations(violation(violation)));
         Commit undone = outcome.undone();
         return (undone == null ? result : result.setUndone(commit(undone))).build();
@@ -117,13 +120,35 @@ public final class TreeMessages {
         return built.build();
     }
 
-    public static TreeProtos.Conflict conflict(Conflict conflict) {
+    /** Translates conflicts lazily. */
+    public static Stream<TreeProtos.Conflict> conflicts(List<Conflict> conflicts) {
+        RepeatedNodes repeated = new RepeatedNodes();
+        return conflicts.stream().map(conflict -> conflict(conflict, repeated.areShown(conflict)));
+    }
+
+    private static TreeProtos.Conflict conflict(Conflict conflict, boolean hasNodes) {
         TreeProtos.Conflict.Builder built =
                 TreeProtos.Conflict.newBuilder().setPath(conflict.path()).setField(conflict.field());
-        set(conflict.base(), built::setBase);
-        set(conflict.ours(), built::setOurs);
-        set(conflict.theirs(), built::setTheirs);
+        if (hasNodes) {
+            set(conflict.base(), built::setBase);
+            set(conflict.ours(), built::setOurs);
+            set(conflict.theirs(), built::setTheirs);
+        }
+        setValue(conflict.values().base(), built::setBaseValue);
+        setValue(conflict.values().ours(), built::setOursValue);
+        setValue(conflict.values().theirs(), built::setTheirsValue);
         return built.build();
+    }
+
+    private static void setValue(@Nullable ConflictValue value, Consumer<TreeProtos.ConflictValue> field) {
+        if (value != null) {
+            field.accept(TreeProtos.ConflictValue.newBuilder()
+                    .setField(value.field())
+                    .setPointer(value.pointer())
+                    .setCount(value.count())
+                    .setJson(value.json())
+                    .build());
+        }
     }
 
     private static void set(@Nullable Message value, Consumer<Any> field) {

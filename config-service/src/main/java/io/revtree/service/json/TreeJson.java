@@ -8,10 +8,12 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
+import io.revtree.ConflictValue;
 import io.revtree.Violation;
 import io.revtree.json.FieldValues;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.RepeatedNodes;
 import io.revtree.service.TreeService;
 import java.io.IOException;
 import java.util.List;
@@ -171,6 +173,7 @@ public final class TreeJson {
     /** Writes the member {@code conflicts}. */
     public void conflicts(JsonWriter out, List<Conflict> conflicts) throws IOException {
         out.name("conflicts").beginArray();
+        RepeatedNodes repeated = new RepeatedNodes();
         for (Conflict conflict : conflicts) {
             out.beginObject();
             out.name("path").value(conflict.path());
@@ -178,12 +181,44 @@ public final class TreeJson {
                 out.name("field").value(conflict.field());
                 oneof(out, conflict);
             }
-            member(out, "base", conflict.base());
-            member(out, "ours", conflict.ours());
-            member(out, "theirs", conflict.theirs());
+            if (repeated.areShown(conflict)) {
+                member(out, "base", conflict.base());
+                member(out, "ours", conflict.ours());
+                member(out, "theirs", conflict.theirs());
+            }
+            out.name("values").beginObject();
+            if (conflict.field().isEmpty()) {
+                conflictNode(out, "base", conflict.base());
+                conflictNode(out, "ours", conflict.ours());
+                conflictNode(out, "theirs", conflict.theirs());
+            } else {
+                conflictValue(out, "base", conflict.values().base());
+                conflictValue(out, "ours", conflict.values().ours());
+                conflictValue(out, "theirs", conflict.values().theirs());
+            }
+            out.endObject();
             out.endObject();
         }
         out.endArray();
+    }
+
+    private void conflictNode(JsonWriter out, String side, @Nullable Message node) throws IOException {
+        if (node != null) {
+            out.name(side).beginObject().name("field").value("").name("pointer").value("");
+            member(out, "value", node);
+            out.endObject();
+        }
+    }
+
+    private static void conflictValue(JsonWriter out, String side, @Nullable ConflictValue value) throws IOException {
+        if (value != null) {
+            out.name(side).beginObject().name("field").value(value.field());
+            out.name("pointer").value(value.pointer());
+            if (value.count() > 0) {
+                out.name("count").value(value.count());
+            }
+            out.name("value").jsonValue(value.json()).endObject();
+        }
     }
 
     /** Writes the member {@code oneof} if the field of a conflict belongs to a oneof of its node. */

@@ -1,6 +1,5 @@
 package io.revtree.service.root;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigPath;
@@ -84,18 +83,22 @@ final class Deciding {
 
     private static boolean isAsSeen(Conflict conflict, ConfigSnapshot seen, ConfigSnapshot head) {
         String path = conflict.path();
-        if (!Objects.equals(bytes(conflict.ours()), bytes(seen.exists(path) ? seen.get(path) : null))) {
+        if (!isSame(conflict.ours(), seen.exists(path) ? seen.get(path) : null)) {
             return false;
         }
         // A conflict has only the own fields of its node, but can be about a whole subtree or a list of children.
         String children = conflict.field().isEmpty()
                 ? path
-                : ConfigPath.parse(path).with(conflict.field()).toString();
+                : ConfigPath.parse(path)
+                        .with(conflict.field().split("[.\\[]", 2)[0])
+                        .toString();
         return Objects.equals(content(seen, children), content(head, children));
     }
 
-    private static @Nullable ByteString bytes(@Nullable Message message) {
-        return message == null ? null : message.toByteString();
+    /** Returns whether two nodes are equal. A tree keeps its parsed nodes, so the many conflicts of one need no encoding. */
+    private static boolean isSame(@Nullable Message one, @Nullable Message other) {
+        return one == other
+                || (one != null && other != null && one.toByteString().equals(other.toByteString()));
     }
 
     /** Returns the hash of a place with everything below it; null if it is absent, or is a plain field. */
