@@ -111,7 +111,8 @@ class PageDailyWorkIT {
         assertThat(browser.address()).isEqualTo("/tree/devices?key=onu-&column=vlan&column=labels%2Fserial&sort=vlan");
         assertThat(texts("tbody tr:first-child > *")).containsExactly("onu-219", "881", "SN219AF");
         browser.find("main a", "Next").click();
-        browser.find("tbody tr:last-child", "onu-100 1000 SN100AF");
+        browser.find("tbody tr:first-child", "onu-119");
+        assertThat(texts("tbody tr:last-child > *")).containsExactly("onu-100", "1000", "SN100AF");
     }
 
     @Test

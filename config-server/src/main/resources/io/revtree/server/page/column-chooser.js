@@ -1,10 +1,13 @@
 // The dialog that chooses the columns of a list.
 import {html, nothing, render} from './lit/lit-html.js';
-import {fullName} from './columns.js';
+import {fullName, heading} from './columns.js';
 import {submitted} from './dom.js';
 import {text} from './values.js';
 
 const ROWS = 200;
+
+/** @param {string} name */
+const breakable = (name) => name.split(/(?=\.)/).map((step) => html`<wbr />${step}`);
 
 /**
  * Lets the user choose columns. New ones follow those that are shown.
@@ -13,7 +16,8 @@ const ROWS = 200;
  * @param {(columns: string[]) => void} apply is called with no columns for the default ones
  */
 export function chooseColumns(candidates, shown, apply) {
-  const all = [...new Set([...shown, ...candidates.keys()])];
+  const filled = [...candidates].filter(([, values]) => values.length).map(([column]) => column);
+  const all = [...new Set([...shown, ...filled, ...candidates.keys()])];
   const chosen = new Set(shown);
   let part = '';
 
@@ -45,12 +49,9 @@ export function chooseColumns(candidates, shown, apply) {
     html`<li>
       <label>
         <input type="checkbox" value=${column} .checked=${chosen.has(column)} @change=${() => toggle(column)} />
-        <span
-          >${fullName(column)
-            .split(/(?=\.)/)
-            .map((step) => html`<wbr />${step}`)}</span
-        >
+        <span>${heading(column, [])}</span>
         <span class="value">${example(column)}</span>
+        ${heading(column, []) === fullName(column) ? nothing : html`<small>${breakable(fullName(column))}</small>`}
       </label>
     </li>`;
   const view = () => {
@@ -65,7 +66,7 @@ export function chooseColumns(candidates, shown, apply) {
         @input=${narrow}
       />
       <div class="panel">
-        <ul class="list">
+        <ul class="bare">
           ${matching.slice(0, ROWS).map(row)}
         </ul>
         ${matching.length ? nothing : html`<p class="empty">The children on this page have no such field.</p>`}

@@ -2,6 +2,9 @@
 
 const DEFAULTS = 7;
 
+/** A nested value that is equal in all children only fills a table up to this number of columns. */
+const FILLED = 3;
+
 /** The characters that the default columns may take together, so that they fit a desktop's window. */
 const WIDTH = 112;
 
@@ -120,19 +123,27 @@ export function defaultColumns(place, items, titleOf) {
         titles[i].split(' · ').includes(String(valueAt(value, column) ?? titles[i])),
       );
       const width = Math.min(Math.max(length, heading(column, []).length), 26) + 3;
+      const distinct = new Set(values).size;
+      const depth = stepsOf(column).length - 1;
       const score =
         (3 * values.length) / items.length +
-        Math.min(Math.log2(new Set(values).size), 3) +
+        Math.min(3, (3 * Math.log(distinct)) / Math.log(Math.min(items.length, 8)) || 0) +
         (field?.type === 'enum' ? 3 : 0) -
         (width + Math.min(length, 60)) / 10 -
-        Math.log2(stepsOf(column).length);
-      return {column, score, width, isUseful: !repeats && field?.type !== 'bytes'};
+        depth / 2;
+      return {
+        column,
+        score,
+        width,
+        isUseful: !repeats && field?.type !== 'bytes',
+        isFiller: distinct === 1 && depth > 1,
+      };
     })
     .filter(({isUseful}) => isUseful);
   const chosen = new Set();
   let room = WIDTH;
   for (const one of [...rated].sort((a, b) => b.score - a.score)) {
-    if (chosen.size === DEFAULTS || one.width > room) continue;
+    if (chosen.size >= (one.isFiller ? FILLED : DEFAULTS) || one.width > room) continue;
     chosen.add(one);
     room -= one.width;
   }

@@ -106,7 +106,7 @@ async function byText(url, question) {
     ${
       removed.length
         ? html`<h2>Removed</h2>
-            <ul class="panel list matches">
+            <ul class="panel bare matches">
               ${removed.map(
                 (one) =>
                   html`<li>

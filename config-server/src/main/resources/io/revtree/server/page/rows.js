@@ -118,7 +118,7 @@ export async function rows(page, url, seen, count) {
               />
               <button>Find</button>
             </form>`
-          : nothing
+          : html`<span class="note">These children have no keys; their positions name them.</span>`
       }
       ${key || given('after') ? html`<a href=${href({key: ''})}>Show from the first</a>` : nothing}
       ${items.length ? html`<button aria-haspopup="dialog" @click=${choose}>Columns</button>` : nothing}

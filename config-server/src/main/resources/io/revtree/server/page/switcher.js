@@ -132,7 +132,7 @@ export function openSwitcher(page) {
         @input=${search}
       />
       ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
-      <ul class="list">
+      <ul class="bare">
         ${names.map(row)} ${isNew && page.canWrite() ? creation(begins) : nothing}
       </ul>
       ${isNew && !names.length && !page.canWrite() ? html`<p class="empty">No branch begins like this.</p>` : nothing}

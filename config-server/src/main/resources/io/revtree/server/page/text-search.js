@@ -137,7 +137,7 @@ function newSearch(query, shownAt) {
       ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
       ${
         matches.length
-          ? html`<ul class="panel list matches">
+          ? html`<ul class="panel bare matches">
               ${matches.map(row)}
             </ul>`
           : nothing

@@ -79,6 +79,7 @@ export async function hints(lists, at) {
     if (!field) continue;
     examples.push(
       [String(leaves.at(-1)?.[1]), 'a part of any key or value'],
+      [`"${key}"`, 'a key as a text, so also the nodes that refer to it'],
       [places.child(path, items[0].key), 'this place'],
       [`${path}/* ${field}=${value}`, 'those with exactly this value'],
       [`${path}/* ${field}=null`, 'those without the field'],
