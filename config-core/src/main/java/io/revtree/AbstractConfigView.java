@@ -4,6 +4,8 @@ import com.google.protobuf.Message;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ValueTypes;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -93,6 +95,18 @@ abstract class AbstractConfigView implements ConfigView {
                 return null;
             }
         });
+    }
+
+    @Override
+    public FieldValue getField(String path, String field) {
+        FieldPath place = FieldPath.parse(field);
+        Message node = get(path);
+        return NestedValue.of(valueTypes(), node).refusingChildren(place).at(place);
+    }
+
+    /** Returns the types for field paths. Merge keys only change how paths are printed, and a tree does not know them. */
+    final ValueTypes valueTypes() {
+        return new ValueTypes(tree().context().rootType(), list -> null);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Read and write access to a tree.
@@ -64,6 +65,27 @@ public interface ConfigEditor extends ConfigView {
         M changed = change.apply(get(path, type));
         update(path, changed);
         return changed;
+    }
+
+    /**
+     * Sets one value at any depth of the own fields of a node, as {@link #edit} does it with {@link Schema#with}.
+     *
+     * <pre>{@code
+     * root.setField("/listeners/web", "values.image.tag", "v1");
+     * }</pre>
+     *
+     * @param path the path of the node
+     * @param field a {@link FieldPath}; {@code [+]} appends an element
+     * @param value the value as {@link Schema#with} takes it; null clears a field, and removes an entry or an element
+     * @throws NodeNotFoundException if there is no such node
+     * @throws InvalidPathException if a type has no such field, or a list has no such element
+     * @throws TypeMismatchException if the value does not fit the place
+     * @throws ShiftedElementException if others change a list at the same time, so that a position may name another element
+     * @throws UnsupportedOperationException from an editor of the program's own that does not override this method
+     */
+    default void setField(String path, String field, @Nullable Object value) {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not implement setField; use Schema.with in edit");
     }
 
     /**

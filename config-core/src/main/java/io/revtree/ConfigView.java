@@ -110,6 +110,25 @@ public interface ConfigView {
     <M extends Message> @Nullable M getIfPresent(String path, Class<M> type);
 
     /**
+     * Returns one value at any depth of the own fields of a node.
+     *
+     * <pre>{@code
+     * Object tag = root.getField("/listeners/web", "routes[name=api].cluster").value();
+     * }</pre>
+     *
+     * @param path the path of the node
+     * @param field a {@link FieldPath}
+     * @return the value, which is unset if a field, entry or member on the way is absent. Its own path names elements by their positions
+     * @throws NodeNotFoundException if there is no such node
+     * @throws InvalidPathException if a type has no such field, or a list has no such element
+     * @throws UnsupportedOperationException from a view of the program's own that does not override this method
+     */
+    default FieldValue getField(String path, String field) {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not implement getField; pass the node to Schema.get");
+    }
+
+    /**
      * Returns all children of a container, without the children below them.
      *
      * @param container the path of the container

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
  * routes[name=web]                  the element whose field has a value
  * labels["topology.example/zone"]   an entry of a map
  * values.image.tag                  members of a Struct
+ * routes[+]                         a new element at the end of a list
  * </pre>
  *
  * <p>A path is only syntax; {@link Schema#get} finds its value in a node.
@@ -64,6 +65,9 @@ public record FieldPath(List<Step> steps) {
     /** Every element of a list or entry of a map, written {@code [*]}. Only a search takes it. */
     public record Each() implements Step {}
 
+    /** A new element at the end of a list, written {@code [+]}. Only an edit takes it. */
+    public record Append() implements Step {}
+
     /** Copies the steps. */
     public FieldPath {
         steps = List.copyOf(steps);
@@ -78,6 +82,17 @@ public record FieldPath(List<Step> steps) {
      */
     public static FieldPath parse(String text) {
         return new FieldPath(new FieldPathParser(text).steps());
+    }
+
+    /**
+     * Returns where the path of an assignment such as {@code routes[name=web].cluster=a} ends.
+     *
+     * @param assignment a path, perhaps followed by {@code =} and any text
+     * @return the position of the first {@code =} outside of brackets; the length of the text if it has none
+     * @throws InvalidPathException if the path is malformed
+     */
+    public static int endIn(String assignment) {
+        return new FieldPathParser(assignment).end();
     }
 
     /**
@@ -127,7 +142,10 @@ public record FieldPath(List<Step> steps) {
         if (step instanceof Key key) {
             return quoted(key.key);
         }
-        return step instanceof Name name ? quoted(name.name) : "*";
+        if (step instanceof Name name) {
+            return quoted(name.name);
+        }
+        return step instanceof Append ? "+" : "*";
     }
 
     private static String quoted(String text) {

@@ -14,6 +14,9 @@ final class FieldPathParser {
     /** As many levels as JSON can have. */
     private static final int STEPS_MAX = 1000;
 
+    /** The most characters that an error shows behind the fault, where a long value may follow. */
+    private static final int SHOWN_AFTER_MAX = 40;
+
     private static final Pattern POSITION = Pattern.compile("0|[1-9]\\d{0,8}");
 
     private final String text;
@@ -23,9 +26,24 @@ final class FieldPathParser {
         this.text = text;
     }
 
+    /** Returns the steps of a text that is a path as a whole. */
     List<Step> steps() {
+        List<Step> steps = stepsBeforeValue();
+        if (at < text.length()) {
+            throw malformed("= stands outside of brackets");
+        }
+        return steps;
+    }
+
+    /** Returns the position behind the path with which the text begins. */
+    int end() {
+        List<Step> unused = stepsBeforeValue();
+        return at;
+    }
+
+    private List<Step> stepsBeforeValue() {
         List<Step> steps = new ArrayList<>();
-        while (at < text.length()) {
+        while (at < text.length() && text.charAt(at) != '=') {
             if (steps.size() == STEPS_MAX) {
                 throw new InvalidPathException(
                         text.substring(0, 40) + "…", "a field path has at most " + STEPS_MAX + " steps");
@@ -36,7 +54,7 @@ final class FieldPathParser {
                     throw malformed("] is missing");
                 }
             } else if (steps.isEmpty() || takes('.')) {
-                String name = until(".[]\\");
+                String name = until(".[]\\=");
                 if (name.isEmpty()) {
                     throw malformed("a name is missing");
                 }
@@ -58,6 +76,9 @@ final class FieldPathParser {
         }
         if (takes('=')) {
             return new FieldPath.Match(first, text.startsWith("\"", at) ? quoted() : until("]"));
+        }
+        if (first.equals("+")) {
+            return new FieldPath.Append();
         }
         if (first.equals("*")) {
             return new FieldPath.Each();
@@ -100,7 +121,7 @@ final class FieldPathParser {
 
     private InvalidPathException malformed(String problem) {
         return new InvalidPathException(
-                text,
+                text.length() > at + SHOWN_AFTER_MAX ? text.substring(0, at + SHOWN_AFTER_MAX) + "…" : text,
                 problem + " at character " + (at + 1)
                         + "; write a field path as in routes[2].match.prefix, routes[name=web] or labels[\"a.b\"]");
     }

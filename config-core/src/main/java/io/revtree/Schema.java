@@ -162,15 +162,16 @@ public final class Schema {
      *
      * @param <M> the class of the node
      * @param node a message of a tree with this schema
-     * @param field the place of the value
-     * @param value the value in the form of {@link FieldValue#value}; null clears a field, and removes an entry or an element
+     * @param field the place of the value; {@code [+]} appends an element
+     * @param value the value in the form of {@link FieldValue#value}, a generated enum, or for a Struct a text, number or bool; null
+     *     clears a field, and removes an entry or an element
      * @return the changed node
      * @throws InvalidPathException if a type has no such field, or a list has no such element
      * @throws TypeMismatchException if the value does not fit the place
      */
     @SuppressWarnings("unchecked") // a builder of a message builds messages of its class
     public <M extends Message> M with(M node, FieldPath field, @Nullable Object value) {
-        return (M) NestedValue.of(ValueTypes.of(tree), node).at(field).replacedBy(value);
+        return (M) NestedValue.of(ValueTypes.of(tree), node).toEdit(field).replacedBy(value);
     }
 
     /**

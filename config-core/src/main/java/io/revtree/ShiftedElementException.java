@@ -17,10 +17,22 @@ public final class ShiftedElementException extends ConfigException {
      * @param container the absolute path of the container whose elements have moved
      */
     public ShiftedElementException(String path, String container) {
-        super(
+        this(
                 path,
+                container,
                 "the elements of " + container + " have no keys and have changed their positions, so this may be"
                         + " another element; restore " + container + " as a whole, or edit the element");
+    }
+
+    /**
+     * Creates the exception with a message of its own.
+     *
+     * @param path the absolute path of the problem
+     * @param container the container without keys, or the field path of a list in the node
+     * @param problem what was wrong, and what would be right
+     */
+    public ShiftedElementException(String path, String container, String problem) {
+        super(path, problem);
         this.container = container;
     }
 

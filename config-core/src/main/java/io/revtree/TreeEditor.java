@@ -4,6 +4,11 @@ import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ValueTrace;
+import io.revtree.value.ValueTypes;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +44,21 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     public <M extends Message> M edit(String path, Class<M> type, UnaryOperator<M> change) {
         Message changed = compute(absolute(path), own -> change.apply(cast(path, own, type)), strict);
         return type.cast(changed);
+    }
+
+    @Override
+    public void setField(String path, String field, @Nullable Object value) {
+        FieldPath place = FieldPath.parse(field);
+        ConfigPath at = absolute(path);
+        ValueTypes types = valueTypes();
+        AtomicReference<@Nullable NestedValue> first = new AtomicReference<>();
+        UnaryOperator<Message> change = own -> {
+            NestedValue node = NestedValue.of(types, own).refusingChildren(place);
+            first.compareAndSet(null, node);
+            ValueTrace.requireSameElements(at.toString(), place, Objects.requireNonNull(first.get()), node);
+            return node.toEdit(place).replacedBy(value);
+        };
+        Message unused = compute(at, change, strict);
     }
 
     @Override

@@ -85,11 +85,11 @@ class FieldArgumentsTest {
     @Test
     void anArgumentThatFreeJsonWouldMisreadIsRefused() {
         Map.of(
-                        "values.image.tag.x=1", "values.image.tag is not an object",
-                        "values.hosts.0=y", "values.hosts is not an object",
-                        "values.hosts[0]=y", "as JSON",
-                        "values.d\\.e=y", "as JSON",
-                        "values..x=y", "as JSON",
+                        "values.image.tag.x=1", "values.image.tag: is not an object",
+                        "values.hosts.0=y", "values.hosts: is a list; name one element, as in values.hosts[0]",
+                        "values.hosts[1]=y", "has no element 1",
+                        "values.d\\.e=y", "at character 9",
+                        "values..x=y", "a name is missing",
                         "values.image.tag=1.10",
                                 "write 1.1 for the number, or 'values.image.tag=\"1.10\"' for the text",
                         "values.id=9007199254740993", "values.id: 9007199254740993 has more digits")
@@ -97,16 +97,15 @@ class FieldArgumentsTest {
                         revtree.run("set", "/svcs/a", argument).fails(1, problem));
         String opaque = "{\"@type\": \"type.googleapis.com/google.protobuf.Value\", \"@base64\": \"\"}";
         revtree.run("set", "/svcs/a", "values.odd=" + opaque).commit();
-        revtree.run("set", "/svcs/a", "values.odd.x=1").fails(1, "values.odd is not an object");
+        revtree.run("set", "/svcs/a", "values.odd.x=1").fails(1, "values.odd: is not an object");
     }
 
     @Test
     void aPathIntoTheEntryOfAMapIsRefusedWithTheArgumentThatWorks() {
         revtree.run("set", "/svcs/a", "quota.eu.cpu=3")
-                .fails(1, "all that follows quota is one key", "write 'quota.eu={\"cpu\":3,\"mem\":2}'");
-        revtree.run("set", "/svcs/a", "quota.us.east.mem=3").fails(1, "write 'quota.us.east={\"mem\":3}'");
-        revtree.run("set", "/svcs/a", "charts.web.image.tag=v1")
-                .fails(1, "write 'charts.web={\"image\":{\"tag\":\"v1\"}}'");
+                .fails(1, "all that follows quota is one key", "write 'quota[\"eu\"].cpu=3'");
+        revtree.run("set", "/svcs/a", "quota.us.east.mem=3").fails(1, "write 'quota[\"us.east\"].mem=3'");
+        revtree.run("set", "/svcs/a", "charts.web.image.tag=v1").fails(1, "write 'charts[\"web\"].image.tag=v1'");
         revtree.run("set", "/svcs/b", "quota.eu.cpu={\"mem\": 1}").commit();
         assertHas("b", "quota", "{'eu.cpu': {mem: 1}}");
     }
@@ -116,6 +115,6 @@ class FieldArgumentsTest {
         revtree.run("set", "/svcs/a", "codes.010=z", "codes.+20=null").commit();
         assertHas("a", "codes", "{10: z}");
         revtree.run("set", "/svcs/a", "codes.1=a", "codes.01=b").fails(2, "codes.01 is the same key as codes.1");
-        revtree.run("set", "/svcs/a", "codes.x=a").fails(1, "codes.x: \"x\" is not a whole number");
+        revtree.run("set", "/svcs/a", "codes.x=a").fails(1, "codes: has keys of type int32, and x is not one");
     }
 }

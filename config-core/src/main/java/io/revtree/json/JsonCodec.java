@@ -5,8 +5,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -239,18 +241,44 @@ public final class JsonCodec {
     }
 
     /**
-     * Reads the JSON of one field, to make it part of the JSON of a message.
+     * Reads the value of one field.
      *
-     * @param text the JSON
+     * @param source the text
      * @param field the field that the value is for
-     * @return the value as a JSON element
-     * @throws InvalidJsonException where the text is not JSON, or does not fit the field
+     * @param isElement whether the value is one element of a list, or that of an entry of a map
+     * @return the value as protobuf's reflection has it; null if the JSON is a null that clears the field
+     * @throws InvalidJsonException where the text does not follow its syntax, or does not fit the field
      */
-    public JsonElement read(String text, FieldDescriptor field) {
-        return read(new JsonText(text), field.getContainingType(), field.getFullName(), false, (reader, json) -> {
-            reader.check(json, field);
-            return json;
-        });
+    public @Nullable Object readValue(JsonSource source, FieldDescriptor field, boolean isElement) {
+        return read(
+                        source,
+                        field.getContainingType(),
+                        field.getFullName(),
+                        false,
+                        (reader, json) -> Optional.ofNullable(reader.read(json, field, isElement)))
+                .orElse(null);
+    }
+
+    /**
+     * Writes a part of a message on several lines, for people.
+     *
+     * @param value the value
+     * @return its text on several lines, as {@link #pretty(Message)} writes it
+     */
+    public static String pretty(JsonElement value) {
+        TextOutput text = new TextOutput(true);
+        text.value(value);
+        return text.toString();
+    }
+
+    /**
+     * Returns the types that an Any can hold.
+     *
+     * @param schemaType any type of the schema
+     * @return the types, in no order
+     */
+    public Collection<Descriptor> anyTypes(Descriptor schemaType) {
+        return types.apply(schemaType).all();
     }
 
     private <T> T read(

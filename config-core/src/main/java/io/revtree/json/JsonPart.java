@@ -108,6 +108,17 @@ public final class JsonPart implements JsonSource {
         return member;
     }
 
+    /**
+     * Returns a member that this object must have, and for which null is a value.
+     *
+     * @param name its name
+     * @return its value
+     * @throws InvalidJsonException if it is missing, or this is not an object
+     */
+    public JsonPart requiredOrNull(String name) {
+        return object().has(name) ? part(name) : required(name);
+    }
+
     private JsonPart part(String name) {
         return new JsonPart(text, object().get(name), place + "." + name);
     }

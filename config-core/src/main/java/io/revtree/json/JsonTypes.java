@@ -14,6 +14,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.WrappersProto;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +66,11 @@ final class JsonTypes {
     private void add(Descriptor type) {
         byName.putIfAbsent(type.getFullName(), type);
         type.getNestedTypes().forEach(this::add);
+    }
+
+    /** Returns all types that an Any can hold. */
+    Collection<Descriptor> all() {
+        return Collections.unmodifiableCollection(byName.values());
     }
 
     /** Returns the type that the URL of an Any names after its last slash; null if the schema does not have it. */

@@ -46,9 +46,22 @@ final class MessageReader {
         return message.buildPartial();
     }
 
-    /** Refuses JSON that is not a value of the field. */
-    void check(JsonElement json, FieldDescriptor field) {
-        mergeField(field, json, DynamicMessage.newBuilder(field.getContainingType()));
+    /** Reads a value as {@link JsonCodec#readValue} does. */
+    @Nullable
+    Object read(JsonElement json, FieldDescriptor field, boolean isElement) {
+        Message.Builder owner = DynamicMessage.newBuilder(field.getContainingType());
+        if (isElement) {
+            return element(field, json, owner);
+        }
+        if (clears(field, json)) {
+            return null;
+        }
+        mergeField(field, json, owner);
+        return owner.buildPartial().getField(field);
+    }
+
+    private static boolean clears(FieldDescriptor field, JsonElement json) {
+        return isNull(field, json) && (field.isRepeated() || !JsonTypes.hasNull(field));
     }
 
     private void merge(JsonElement json, Message.Builder message) {
@@ -165,7 +178,7 @@ final class MessageReader {
     }
 
     private void mergeField(FieldDescriptor field, JsonElement json, Message.Builder message) {
-        if (isNull(field, json) && (field.isRepeated() || !JsonTypes.hasNull(field))) {
+        if (clears(field, json)) {
             return;
         }
         if (field.isMapField()) {

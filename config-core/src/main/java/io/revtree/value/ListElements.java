@@ -81,6 +81,9 @@ final class ListElements extends Parts {
         if (step instanceof FieldPath.Match match) {
             return matching(match);
         }
+        if (step instanceof FieldPath.Append) {
+            return new NestedValue(this, items.size(), list, null);
+        }
         if (!(step instanceof FieldPath.Index index)) {
             throw whole.refusal(
                     "is a list; name one element, as in " + whole.path().with(new FieldPath.Index(0))
@@ -126,6 +129,9 @@ final class ListElements extends Parts {
     @Override
     FieldPath.Step step(Object key) {
         int position = (Integer) key;
+        if (position == items.size()) {
+            return new FieldPath.Append();
+        }
         List<String> all = keys();
         return all == null || mergeKey == null
                 ? new FieldPath.Index(position)
@@ -138,6 +144,8 @@ final class ListElements extends Parts {
         List<Object> changed = new ArrayList<>(items);
         if (part == null) {
             changed.remove(position);
+        } else if (position == items.size()) {
+            changed.add(part);
         } else {
             changed.set(position, part);
         }

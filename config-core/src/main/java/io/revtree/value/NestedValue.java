@@ -11,6 +11,8 @@ import io.revtree.FieldPath;
 import io.revtree.FieldValue;
 import io.revtree.InvalidPathException;
 import io.revtree.TypeMismatchException;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -77,8 +79,99 @@ public final class NestedValue implements FieldValue {
     }
 
     /** Returns this place without a value. */
-    NestedValue unset() {
-        return new NestedValue(types, anyDepth, owner, key, field, null, isNode);
+    public NestedValue unset() {
+        return holding(null);
+    }
+
+    /** Returns this place with another value, which the values above it do not have. */
+    public NestedValue holding(@Nullable Object other) {
+        return new NestedValue(types, anyDepth, owner, key, field, other, isNode);
+    }
+
+    /**
+     * Refuses a path that begins with a field for children, which the message of a node lacks.
+     *
+     * @return this value, which is a node
+     * @throws InvalidPathException if the path does so
+     */
+    public NestedValue refusingChildren(FieldPath path) {
+        if (!path.steps().isEmpty() && structure() instanceof MessageFields) {
+            FieldDescriptor first = at(new FieldPath(path.steps().subList(0, 1))).field;
+            if (first != null && types.holdsChildren(first)) {
+                throw new InvalidPathException(
+                        path.toString(),
+                        first.getName()
+                                + " is a child of the node, not one of its own fields; it has a path of its own");
+            }
+        }
+        return this;
+    }
+
+    /** Returns the path with positions in the place of merge keys, which an edit of a key does not change. */
+    public FieldPath pathByPositions() {
+        Deque<FieldPath.Step> steps = new ArrayDeque<>();
+        for (NestedValue place = this; !place.isNode && place.owner != null; place = place.owner.whole) {
+            steps.push(
+                    place.key instanceof Integer position
+                            ? new FieldPath.Index(position)
+                            : new FieldPath.Key(place.key.toString()));
+        }
+        return new FieldPath(List.copyOf(steps));
+    }
+
+    /** Returns whether this place holds free JSON: a Struct, a ListValue or a Value. */
+    public boolean isFree() {
+        return isOfType(Parts.STRUCT) || isOfType(Parts.LIST) || isOfType(Parts.VALUE);
+    }
+
+    /** Returns whether this place holds an Any. */
+    public boolean isAny() {
+        return isOfType(Parts.ANY);
+    }
+
+    private boolean isOfType(String name) {
+        Descriptor type = messageType();
+        return type != null && type.getFullName().equals(name);
+    }
+
+    /** Returns whether this is an entry of a map or a member of a Struct. */
+    public boolean isEntry() {
+        return owner instanceof MapEntries;
+    }
+
+    /** Returns this value, or the default of a field without presence in a message that is set: 0, an empty text, an empty list. */
+    public NestedValue orDefault() {
+        boolean hasDefault = value == null
+                && field != null
+                && !field.hasPresence()
+                && owner instanceof MessageFields
+                && owner.whole.value != null;
+        if (!hasDefault) {
+            return this;
+        }
+        return holding(isWholeList() ? List.of() : Objects.requireNonNull(field).getDefaultValue());
+    }
+
+    /**
+     * Reads a value for this place.
+     *
+     * @return the value for {@link #replacedBy}; null for JSON's null in a field that cannot hold it
+     * @throws io.revtree.json.InvalidJsonException if the JSON does not fit
+     */
+    public @Nullable Object read(JsonSource json) {
+        if (field != null) {
+            return types.codec().readValue(json, field, position() >= 0 || isEntry());
+        }
+        Descriptor type = messageType();
+        if (type == null) {
+            throw refusal("the schema does not have this field; add it there first");
+        }
+        return types.codec().read(json, type);
+    }
+
+    /** Returns the codec for the messages of the schema. */
+    public JsonCodec codec() {
+        return types.codec();
     }
 
     /**
@@ -87,9 +180,34 @@ public final class NestedValue implements FieldValue {
      * @throws InvalidPathException if the type has no such field, or a list has no such element
      */
     public NestedValue at(FieldPath path) {
+        return find(path, false);
+    }
+
+    /** Returns a place as {@link #at} does, to give it a value: {@code [+]} is a new element, and a null in free JSON can get members. */
+    public NestedValue toEdit(FieldPath path) {
+        return find(path, true);
+    }
+
+    private NestedValue find(FieldPath path, boolean isEdited) {
         NestedValue found = this;
         Deque<FieldPath.Step> rest = new ArrayDeque<>(path.steps());
         while (!rest.isEmpty()) {
+            FieldPath.Step step = rest.element();
+            if (step instanceof FieldPath.Each) {
+                throw found.refusal("only a search takes [*]; name one element");
+            }
+            if (step instanceof FieldPath.Append && !isEdited) {
+                throw found.refusal("only an edit takes [+]; name an element that exists");
+            }
+            if (isEdited
+                    && found.isFree()
+                    && found.structure() == null
+                    && found.element().isJsonNull()) {
+                found = found.unset();
+            }
+            if (step instanceof FieldPath.Append && found.value == null && found.isOfType(Parts.VALUE)) {
+                found = found.holding(JavaValues.EMPTY_LIST);
+            }
             Parts within = found.structure();
             if (within == null) {
                 throw found.refusal(found.whyLeaf());
@@ -100,8 +218,10 @@ public final class NestedValue implements FieldValue {
     }
 
     private String whyLeaf() {
-        Descriptor type = messageType();
-        if (type == null || !type.getFullName().equals(Parts.ANY)) {
+        if (isFree()) {
+            return "is not an object or a list, so it has no parts; end the path here";
+        }
+        if (!isAny()) {
             return "is a single value, which has no parts; end the path here";
         }
         return value == null
@@ -117,10 +237,14 @@ public final class NestedValue implements FieldValue {
     /**
      * Returns the outermost message with another value in the place of this one. Absent messages on the way are added.
      *
-     * @param newValue as {@link #value} returns it; null clears a field, and removes an entry or element
+     * @param given as {@link #value} returns it, or as {@link JavaValues} converts it; null clears a field, and removes an entry or element
      * @throws TypeMismatchException if the value does not have the type of this place
      */
-    public Message replacedBy(@Nullable Object newValue) {
+    public Message replacedBy(@Nullable Object given) {
+        Object newValue = given == null || field == null ? given : JavaValues.forField(field, given);
+        if (Objects.equals(newValue, value)) {
+            return outermost(); // packing an Any again could change its bytes
+        }
         Descriptor type = messageType();
         if (type != null
                 && newValue != null
@@ -261,8 +385,7 @@ public final class NestedValue implements FieldValue {
     }
 
     /** Returns the value that this one is a part of; null for the node. */
-    @Nullable
-    NestedValue above() {
+    public @Nullable NestedValue above() {
         return owner == null ? null : owner.whole;
     }
 

@@ -19,9 +19,9 @@ abstract sealed class Parts permits MessageFields, AnyContent, MapEntries, ListE
 
     static final String ANY = "google.protobuf.Any";
 
-    private static final String STRUCT = "google.protobuf.Struct";
-    private static final String VALUE = "google.protobuf.Value";
-    private static final String LIST = "google.protobuf.ListValue";
+    static final String STRUCT = "google.protobuf.Struct";
+    static final String VALUE = "google.protobuf.Value";
+    static final String LIST = "google.protobuf.ListValue";
 
     /** The value that has these parts. */
     final NestedValue whole;

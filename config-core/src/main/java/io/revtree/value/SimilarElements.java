@@ -27,7 +27,7 @@ final class SimilarElements {
     private static final int SEVERAL = -1;
 
     /** A leaf, by a hash of the names that lead to it. Positions are left out, since they shift. */
-    private record Leaf(int names, Object content) {}
+    record Leaf(int names, Object content) {}
 
     private record Pair(int old, int position, double share) {}
 
@@ -76,7 +76,8 @@ final class SimilarElements {
         return Arrays.binarySearch(oldAnchors, lost.position()) == Arrays.binarySearch(newAnchors, gained.position());
     }
 
-    private static Set<Leaf> leaves(NestedValue element) {
+    /** Returns the leaves by which elements are compared. */
+    static Set<Leaf> leaves(NestedValue element) {
         Set<Leaf> leaves = new HashSet<>();
         addLeaves(element, 0, leaves);
         return leaves;

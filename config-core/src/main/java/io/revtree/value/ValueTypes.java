@@ -2,8 +2,13 @@ package io.revtree.value;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.json.JsonCodec;
+import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.TreeSchema;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +35,19 @@ public record ValueTypes(NodeType root, MergeKeys mergeKeys) {
 
     JsonCodec codec() {
         return root.codec();
+    }
+
+    /** Returns whether a field of a node holds children. */
+    boolean holdsChildren(FieldDescriptor field) {
+        Set<NodeType> seen = new HashSet<>(Set.of(root));
+        Deque<NodeType> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            NodeType type = open.pop();
+            if (type.fullName().equals(field.getContainingType().getFullName())) {
+                return type.child(field.getNumber()) != null;
+            }
+            type.children().stream().map(ChildField::type).filter(seen::add).forEach(open::add);
+        }
+        return false;
     }
 }

@@ -15,6 +15,8 @@ import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -43,6 +45,16 @@ public interface TreeState {
 
     /** Returns a node. */
     Message get(String path, int depth);
+
+    /**
+     * Returns one value among the own fields of a node. A field without presence has its default.
+     *
+     * @throws NodeNotFoundException if the value is unset
+     * @throws RequestException if the type has no such field, or a list has no such element
+     */
+    default NestedValue get(String path, FieldPath field) {
+        return NodeValues.present(path, NodeValues.of(schema(), get(path, 0)), field);
+    }
 
     /** Returns the entity tag of a node or a container, which a {@link Condition} can require. */
     ContentTag tag(String path, int depth);

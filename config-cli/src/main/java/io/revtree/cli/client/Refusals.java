@@ -106,8 +106,14 @@ record Refusals(String server, boolean hasToken, Answers answers) {
     private ConfigException exception(ApiRequest request, FaultReason reason, JsonObject problem) {
         return switch (reason) {
             case CONFLICTS -> new MergeConflictException(answers.conflicts(problem));
-            case SHIFTED_ELEMENT ->
-                new ShiftedElementException(Answers.text(problem, "path"), Answers.text(problem, "container"));
+            case SHIFTED_ELEMENT -> {
+                String path = Answers.text(problem, "path");
+                String detail = Answers.text(problem, "detail");
+                yield new ShiftedElementException(
+                        path,
+                        Answers.text(problem, "container"),
+                        detail.startsWith(path + ": ") ? detail.substring(path.length() + 2) : detail);
+            }
             case VIOLATIONS ->
                 new RuleViolationException(Answers.violations(problem), Answers.number(problem, "violation_count"));
             case UNEXPECTED_CHANGE ->

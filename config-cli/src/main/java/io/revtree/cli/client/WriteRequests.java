@@ -4,6 +4,7 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.revtree.MergeChoice;
 import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
@@ -54,7 +55,9 @@ record WriteRequests(JsonCodec codec) {
         if (write instanceof Write.CherryPick pick) {
             return post("cherry-pick").with("rev", pick.revision());
         }
-        return write instanceof Write.Undo undo ? post("undo").with("path", undo.path()) : post("commits");
+        return write instanceof Write.Undo undo
+                ? post("undo").with("path", undo.path()).with("field", undo.field())
+                : post("commits");
     }
 
     private static ApiRequest post(String route) {
@@ -146,6 +149,12 @@ record WriteRequests(JsonCodec codec) {
             TreeJson.texts(op(out, "update", leaves.values()), "fields", leaves.mask());
         } else if (patch instanceof Patch.Assigned assigned) {
             TreeJson.texts(out.name("op").value("assign"), "value", assigned.assignments());
+        } else if (patch instanceof Patch.Value one) {
+            JsonSource value = one.value();
+            out.name("field").value(one.field().toString()).name("op").value(value == null ? "remove" : "put");
+            if (value != null) {
+                out.name("value").jsonValue(value.parse().toString());
+            }
         }
     }
 

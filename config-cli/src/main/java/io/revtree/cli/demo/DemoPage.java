@@ -119,30 +119,27 @@ final class DemoPage {
                 .message("Import the inventory")
                 .create(json.readWhole(JsonSource.ofJson(resource("/access/inventory.json")), schema.root()));
         root.tag("as-delivered");
-        set(root, json, 21, "planning", "Move to the business VLAN", DEVICE, "vlan=77", "labels.contract=business");
-        set(root, json, 9, "field service", "Exchange the unit", DEVICE, "model=G4-2", "serial_number=FJRD00AA17B2");
+        set(root, 21, "planning", "Move to the business VLAN", DEVICE, "vlan=77", "labels.contract=business");
+        set(root, 9, "field service", "Exchange the unit", DEVICE, "model=G4-2", "serial_number=FJRD00AA17B2");
         ConfigBranch upgrade = root.branch("upgrade", "main");
-        set(upgrade, json, 8, "planning", "Prepare VLAN 300", DEVICE, "vlan=300");
-        set(upgrade, json, 8, "planning", "Prepare VLAN 300", "/devices/onu-07-12", "vlan=300");
-        set(root, json, 3, "Anna", "Fault on the line, customer informed", DEVICE, "admin_state=DISABLED");
-        set(root, json, 1, "night shift", "Try another VLAN", DEVICE, "vlan=12");
+        set(upgrade, 8, "planning", "Prepare VLAN 300", DEVICE, "vlan=300");
+        set(upgrade, 8, "planning", "Prepare VLAN 300", "/devices/onu-07-12", "vlan=300");
+        set(root, 3, "Anna", "Fault on the line, customer informed", DEVICE, "admin_state=DISABLED");
+        set(root, 1, "night shift", "Try another VLAN", DEVICE, "vlan=12");
         age = Duration.ofHours(3);
         by(root, "night shift", "The customer left").remove("/devices/onu-20-48");
         age = Duration.ZERO;
         return root;
     }
 
-    private void set(
-            ConfigBranch branch,
-            JsonCodec json,
-            int daysAgo,
-            String author,
-            String message,
-            String path,
-            String... fields) {
+    private void set(ConfigBranch branch, int daysAgo, String author, String message, String path, String... fields) {
         age = Duration.ofDays(daysAgo);
         by(branch, author, message).transactVoid(transaction -> {
-            FieldUpdate update = Assignments.toSet(List.of(fields), transaction.get(path), json);
+            FieldUpdate update = Assignments.toSet(
+                            List.of(fields),
+                            transaction.get(path),
+                            branch.head().schema())
+                    .update();
             transaction.update(path, update.message(), update.mask());
         });
     }

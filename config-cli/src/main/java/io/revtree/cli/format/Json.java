@@ -1,5 +1,6 @@
 package io.revtree.cli.format;
 
+import com.google.gson.JsonElement;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -34,6 +35,13 @@ public final class Json {
     private String yaml(Message message, boolean whole) {
         YamlWriter yaml = new YamlWriter();
         codec.write(message, whole, yaml);
+        return yaml.toString();
+    }
+
+    /** Returns a part of a message as YAML. */
+    public static String yaml(JsonElement value) {
+        YamlWriter yaml = new YamlWriter();
+        yaml.value(value);
         return yaml.toString();
     }
 

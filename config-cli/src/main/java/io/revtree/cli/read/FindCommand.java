@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  revtree find '/devices/*' vlan=7 labels.site=Faro",
             "  revtree find '/devices/*/ports/*' label=null",
+            "  revtree find '/listeners/*' 'routes[*].cluster=web'",
             "  revtree find --text 07-11 /devices"
         })
 public final class FindCommand extends ReadCommand {
@@ -49,7 +50,8 @@ public final class FindCommand extends ReadCommand {
             index = "1..*",
             arity = "0..*",
             paramLabel = "FIELD=VALUE",
-            description = "A field and its value, written as for set; the value null finds nodes without the field.")
+            description =
+                    "A field and its value, written as for set; [*] stands for any element, and the value null finds nodes without the field.")
     private List<String> arguments = List.of();
 
     @Option(

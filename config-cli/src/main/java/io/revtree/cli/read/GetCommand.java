@@ -1,12 +1,17 @@
 package io.revtree.cli.read;
 
+import com.google.gson.JsonElement;
 import com.google.protobuf.Message;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.Output;
+import io.revtree.json.JsonCodec;
 import io.revtree.service.TreeState;
+import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,7 +24,12 @@ import picocli.CommandLine.Parameters;
             "Print a node as JSON: its own fields and, with --depth or --deep, its children.",
             "For a container, print each child as one line of JSON, or as one element of a YAML list."
         },
-        footer = {"", "Example: revtree get /devices/olt-01 --deep"})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree get /devices/olt-01 --deep",
+            "  revtree get /devices/olt-01 --field labels.site"
+        })
 public final class GetCommand extends ReadCommand {
 
     @Parameters(paramLabel = "PATH", description = "The node or container.")
@@ -30,7 +40,14 @@ public final class GetCommand extends ReadCommand {
             paramLabel = "FORMAT",
             converter = Format.Converter.class,
             description = "json or yaml; by default json.")
-    private Format format = Format.JSON;
+    private @Nullable Format given;
+
+    @Option(
+            names = "--field",
+            paramLabel = "FIELD",
+            description =
+                    "Print only this value of the node, such as routes[2].cluster. Without --format, a text has no quotes.")
+    private @Nullable String field;
 
     @ArgGroup
     private Depth depth = new Depth();
@@ -49,6 +66,15 @@ public final class GetCommand extends ReadCommand {
             throw usage("--depth must be 0 or more, not " + depth.levels);
         }
         int levels = depth.deep ? -1 : depth.levels;
+        if (field != null) {
+            if (levels != 0) {
+                throw usage("--field names one of the node's own values; leave out --depth and --deep");
+            }
+            NestedValue value = state.get(path, NodeValues.path(field));
+            out.line(text(value.element(), terminal().hasReader()));
+            return;
+        }
+        Format format = given == null ? Format.JSON : given;
         Json json = tree.json();
         if (!state.place(path).isContainer()) {
             out.line(json.pretty(state.get(path, levels), format));
@@ -57,5 +83,16 @@ public final class GetCommand extends ReadCommand {
         try (Stream<Message> children = state.list(path, levels)) {
             children.forEach(child -> out.line(format == Format.YAML ? json.yamlElement(child) : json.line(child)));
         }
+    }
+
+    /** Returns a value for printing. A text for a person keeps its quotes if it has characters that a terminal would obey. */
+    private String text(JsonElement value, boolean isForPerson) {
+        if (given == null && value.isJsonPrimitive()) {
+            String text = value.getAsString();
+            if (!isForPerson || text.chars().noneMatch(c -> c < ' ' && c != '\n' && c != '\t')) {
+                return text;
+            }
+        }
+        return given == Format.YAML ? Json.yaml(value) : JsonCodec.pretty(value);
     }
 }

@@ -1,7 +1,6 @@
 package io.revtree.cli.write;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.cli.command.TreeConnection;
@@ -31,8 +30,7 @@ public final class AddCommand extends FieldsCommand {
 
     @Override
     Edit edit(List<String> assignments, TreeConnection tree) {
-        Message empty = DynamicMessage.getDefaultInstance(type(tree.head()));
-        return add(Assignments.toSet(assignments, empty, tree.service().codec()).message());
+        return add(Assignments.toAdd(assignments, type(tree.head()), tree.head().schema()));
     }
 
     @Override

@@ -17,11 +17,15 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.Assignment;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** A command that makes one commit and prints its id, or with {@code --dry-run} prints what the commit would change. */
@@ -86,9 +90,10 @@ public abstract class CommitCommand extends ServiceCommand {
      * message can outlive a value, which may be a secret. It has at most 200 characters.
      */
     final String typed() {
-        String text = spec().positionalParameters().stream()
+        OptionSpec field = spec().findOption("--field");
+        String text = Stream.<ArgSpec>concat(spec().positionalParameters().stream(), Stream.ofNullable(field))
                 .flatMap(argument -> argument.originalStringValues().stream())
-                .map(value -> " " + Text.plain(value.startsWith("/") ? value : value.split("=", 2)[0]))
+                .map(value -> " " + Text.plain(value.startsWith("/") ? value : Assignment.withoutValue(value)))
                 .collect(Collectors.joining("", spec().name(), ""));
         return text.codePointCount(0, text.length()) <= TYPED_MAX
                 ? text

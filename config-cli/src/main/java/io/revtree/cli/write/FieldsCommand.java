@@ -20,8 +20,9 @@ abstract class FieldsCommand extends WriteCommand {
             paramLabel = "FIELD=VALUE",
             description = {
                 "A field and its value, such as vlan=7, config.log_level=DEBUG or labels.site=Faro, where labels is a map."
-                        + " Dots lead into free JSON too: values.image.tag=v1."
-                        + " Write lists, whole maps and messages as JSON. The value null clears a field, except for a text field.",
+                        + " A path leads to any depth: values.image.tag=v1, routes[2].cluster=a, routes[name=web].cluster=a;"
+                        + " routes[+] appends an element."
+                        + " Write lists, whole maps and messages as JSON. The value null removes an entry or an element, and clears a field, except for a text field.",
                 "Without fields, --json and --yaml, the command reads an object from stdin."
             })
     private List<String> arguments = List.of();

@@ -1,8 +1,11 @@
 package io.revtree.cli.write;
 
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
+import io.revtree.service.value.NodeValues;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -14,7 +17,12 @@ import picocli.CommandLine.Parameters;
             "Remove nodes and everything below them, and print the id of the commit.",
             "With --all, the paths name containers, and all their children are removed."
         },
-        footer = {"", "Example: revtree rm /devices/onu-01-00 -m 'returned'"})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree rm /devices/onu-01-00 -m 'returned'",
+            "  revtree rm /listeners/web --field 'routes[name=old]'"
+        })
 public final class RmCommand extends WriteCommand {
 
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "A child of a container; with --all, a container.")
@@ -23,12 +31,24 @@ public final class RmCommand extends WriteCommand {
     @Option(names = "--all", description = "Remove all children of the containers.")
     private boolean all;
 
+    @Option(
+            names = "--field",
+            paramLabel = "FIELD",
+            description = "Remove only this value of the nodes: an element, an entry, or the value of a field.")
+    private @Nullable String field;
+
     @Override
     Request prepare() {
+        if (all && field != null) {
+            throw usage("give either --all or --field");
+        }
         return tree -> new Write.Edits(paths.stream().map(this::edit).toList(), List.of(), null);
     }
 
     private Edit edit(String path) {
+        if (field != null) {
+            return new Edit.Update(path, new Patch.Value(NodeValues.path(field), null));
+        }
         return all ? new Edit.PutChildren(path, List.of()) : new Edit.Remove(path);
     }
 }

@@ -3,15 +3,22 @@ package io.revtree.cli.write;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.FieldPath;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
+import io.revtree.service.TreeState;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.value.Assignments;
-import io.revtree.service.value.FieldUpdate;
+import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code set} command, which sets fields of a node. */
@@ -22,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree set /devices/olt-01 vlan=7 labels.site=Faro -m 'move to Faro'",
+            "  revtree set /listeners/web 'routes[name=api].cluster=b' 'domains[+]=example.org'",
             "  echo '{\"vlan\": 7}' | revtree set /devices/olt-01"
         })
 public final class SetCommand extends FieldsCommand {
@@ -29,14 +37,28 @@ public final class SetCommand extends FieldsCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The node.")
     private String path = "";
 
+    @Option(
+            names = "--field",
+            paramLabel = "FIELD",
+            description = "Set this one value to exactly what --json, --yaml or stdin has.")
+    private @Nullable String field;
+
     @Override
     Edit edit(List<String> assignments, TreeConnection tree) {
-        assignments.stream().filter(each -> each.endsWith("=null")).forEach(each -> noteTextNull(each, tree));
+        if (field != null) {
+            throw usage("--field takes its value from --json, --yaml or stdin; leave out FIELD=VALUE");
+        }
+        if (assignments.stream().anyMatch(each -> each.endsWith("=null"))) {
+            noteNullTexts(assignments, tree.head());
+        }
         return new Edit.Update(path, new Patch.Assigned(assignments));
     }
 
     @Override
     Edit edit(JsonSource object, String name, TreeConnection tree) {
+        if (field != null) {
+            return editOfValue(NodeValues.path(field), object, name, tree);
+        }
         Descriptor type = tree.head().place(path).type();
         Message values = tree.json().parse(object, type, name);
         List<String> names = object.parse().getAsJsonObject().keySet().stream()
@@ -47,13 +69,26 @@ public final class SetCommand extends FieldsCommand {
         return new Edit.Update(path, new Patch.Fields(values, names));
     }
 
+    /** Returns the edit of one value. It is read here, since only the source knows its lines, and a server takes no YAML. */
+    private Edit editOfValue(FieldPath place, JsonSource source, String name, TreeConnection tree) {
+        TreeState head = tree.head();
+        NestedValue present = NodeValues.toEdit(NodeValues.of(head.schema(), head.get(path, 0)), place);
+        try {
+            Object value = present.read(source);
+            JsonSource json = value == null
+                    ? null
+                    : JsonSource.ofJson(present.holding(value).json());
+            return new Edit.Update(path, new Patch.Value(place, json));
+        } catch (InvalidJsonException e) {
+            throw new CommandFault(name + ", " + e.getMessage(), e);
+        }
+    }
+
     /** Tells users who want to clear a text field with null that they have not. */
-    private void noteTextNull(String assignment, TreeConnection tree) {
-        FieldUpdate update = Assignments.toSet(
-                List.of(assignment), tree.head().get(path, 0), tree.service().codec());
-        String field = update.mask().getPaths(0);
-        if (tree.json().value(update.message(), field).equals("\"null\"")) {
-            note(field + " gets the text \"null\"; to empty it, write " + field + "=");
+    private void noteNullTexts(List<String> assignments, TreeState head) {
+        for (String text :
+                Assignments.toSet(assignments, head.get(path, 0), head.schema()).nullTexts()) {
+            note(text + " gets the text \"null\"; to empty it, write " + text + "=");
         }
     }
 }

@@ -11,6 +11,8 @@ import io.revtree.service.request.Choices;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.Arguments;
+import io.revtree.service.value.NodeValues;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,20 +24,37 @@ import picocli.CommandLine.Parameters;
             "A note on stderr names the commit that is taken back. What it did elsewhere stays. Another undo goes one"
                     + " commit further back; to take back an undo, use revert."
         },
-        footer = {"", "Examples:", "  revtree undo /devices/olt-01 --dry-run", "  revtree undo /devices/olt-01"})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree undo /devices/olt-01 --dry-run",
+            "  revtree undo /devices/olt-01",
+            "  revtree undo /listeners/web 'routes[name=api].cluster'"
+        })
 public final class UndoCommand extends WriteCommand {
 
     @Parameters(
+            index = "0",
             paramLabel = "PATH",
             arity = "0..1",
             description = "The node or container, with everything below it; by default the whole tree.")
     private String path = "/";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FIELD",
+            arity = "0..1",
+            description = "One value of the node, such as routes[2].cluster, which alone is taken back.")
+    private @Nullable String field;
 
     @Override
     protected void run(Output out) {
         try {
             super.run(out);
         } catch (ShiftedElementException e) {
+            if (!e.container().startsWith("/")) {
+                throw e; // a list in the node, for which the message has the remedy
+            }
             throw new CommandFault(
                     path + ": the elements of " + e.container() + " have no keys and have changed their positions,"
                             + " so this may be another element; take back the change of the list with "
@@ -46,7 +65,7 @@ public final class UndoCommand extends WriteCommand {
 
     @Override
     Request prepare() {
-        return tree -> new Write.Undo(path);
+        return tree -> new Write.Undo(path, field == null ? null : NodeValues.path(field));
     }
 
     @Override

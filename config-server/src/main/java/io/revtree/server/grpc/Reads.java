@@ -28,6 +28,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import io.revtree.service.value.NodeValues;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.BlameResponse;
@@ -51,6 +52,7 @@ import io.revtree.v1.TreeProtos.Node;
 import io.revtree.v1.TreeProtos.SearchRequest;
 import io.revtree.v1.TreeProtos.SearchResponse;
 import io.revtree.v1.TreeProtos.ShowRequest;
+import io.revtree.value.NestedValue;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -64,9 +66,19 @@ final class Reads {
         TreeState state = tree.at(optional(request.getAt()));
         String path = required("path", request.getPath());
         int depth = Fields.depth(request.getDepth());
-        return Node.newBuilder()
-                .setValue(Any.pack(state.get(path, depth)))
-                .setEtag(state.tag(path, depth).toString())
+        Node.Builder node = Node.newBuilder();
+        if (request.getField().isEmpty()) {
+            node.setValue(Any.pack(state.get(path, depth)));
+        } else if (depth != 0) {
+            throw RequestException.malformed("field names one of the node's own values; leave depth unset");
+        } else {
+            NestedValue value = state.get(path, NodeValues.path(request.getField()));
+            node.setJson(value.json());
+            if (value.value() instanceof Message message) {
+                node.setValue(Any.pack(message));
+            }
+        }
+        return node.setEtag(state.tag(path, depth).toString())
                 .setCommit(state.commit().id().toString())
                 .build();
     }

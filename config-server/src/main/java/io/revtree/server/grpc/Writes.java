@@ -10,6 +10,9 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.ChangeId;
+import io.revtree.FieldPath;
+import io.revtree.json.JsonSource;
+import io.revtree.server.message.Fields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeHead;
@@ -23,6 +26,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.NodeValues;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
@@ -57,7 +61,8 @@ final class Writes {
     }
 
     static CommitResult undo(Exchange call, UndoRequest request) {
-        Write undo = new Write.Undo(required("path", request.getPath()));
+        FieldPath field = request.getField().isEmpty() ? null : NodeValues.path(request.getField());
+        Write undo = new Write.Undo(required("path", request.getPath()), field);
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices);
         return TreeMessages.result(call.head(request.getBranch()).write(undo, options));
@@ -148,9 +153,25 @@ final class Writes {
                                     value(edit.getPatch(), path, name),
                                     edit.getFields().getPathsList()));
                 case REMOVE -> new Edit.Remove(path);
+                case ASSIGN -> {
+                    Fields.refuseUnknown(edit.getAssign());
+                    yield new Edit.Update(
+                            path, new Patch.Assigned(edit.getAssign().getValuesList()));
+                }
+                case SET -> new Edit.Update(path, patchOf(edit.getSet(), name));
                 case EDIT_NOT_SET ->
-                    throw RequestException.malformed(name + " lacks put, put_all, patch, add or remove");
+                    throw RequestException.malformed(name + " lacks put, put_all, patch, add, remove, assign or set");
             };
+        }
+
+        private static Patch patchOf(TreeProtos.FieldEdit edit, String name) {
+            Fields.refuseUnknown(edit);
+            if (!edit.hasJson() && !edit.hasRemove()) {
+                throw RequestException.malformed(name + ": set lacks json or remove");
+            }
+            return new Patch.Value(
+                    NodeValues.path(required("field", edit.getField())),
+                    edit.hasJson() ? JsonSource.ofJson(edit.getJson()) : null);
         }
 
         private Message value(Any value, String path, String name) {

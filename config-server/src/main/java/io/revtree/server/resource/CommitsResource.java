@@ -6,6 +6,7 @@ import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.service.request.Write;
+import io.revtree.service.value.NodeValues;
 import java.util.Map;
 import java.util.Objects;
 
@@ -36,11 +37,11 @@ public final class CommitsResource {
         return merging(call).reply(new Write.CherryPick(revision(call)));
     }
 
-    /** Takes back the newest change of {@code path} that is not undone yet. */
+    /** Takes back the newest change of {@code path}, or of its value {@code field}, that is not undone yet. */
     public static Reply undo(Call call) {
-        return merging(call)
-                .reply(new Write.Undo(
-                        Objects.requireNonNullElse(call.parameters().text("path"), "/")));
+        String path = Objects.requireNonNullElse(call.parameters().text("path"), "/");
+        String field = call.parameters().text("field");
+        return merging(call).reply(new Write.Undo(path, field == null ? null : NodeValues.path(field)));
     }
 
     /** Returns {@code path} to its state in {@code rev}. */

@@ -1,6 +1,7 @@
 package io.revtree.server.resource;
 
 import com.google.protobuf.Message;
+import io.revtree.FieldPath;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonPart;
 import io.revtree.server.http.HttpFault;
@@ -10,6 +11,7 @@ import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
+import io.revtree.service.value.NodeValues;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,10 @@ final class JsonEdits {
     }
 
     private Edit edit(JsonPart edit) {
+        JsonPart field = edit.member("field");
+        if (field != null) {
+            return editOfValue(edit, NodeValues.path(field.text()));
+        }
         JsonPart op = edit.member("op");
         switch (op != null && op.isText() ? op.text() : "") {
             case "add" -> edit.refuseOthers("op", "path", "value", "depth", "needs_key");
@@ -94,6 +100,24 @@ final class JsonEdits {
                                 .toList());
             default -> new Edit.Update(path, patch(edit, path));
         };
+    }
+
+    /** Reads an edit of one value inside a node. */
+    private static Edit editOfValue(JsonPart edit, FieldPath field) {
+        JsonPart op = edit.required("op");
+        Patch patch = switch (op.text()) {
+            case "put", "add" -> {
+                edit.refuseOthers("op", "path", "field", "value");
+                FieldPath place = op.text().equals("add") ? field.with(new FieldPath.Append()) : field;
+                yield new Patch.Value(place, edit.requiredOrNull("value"));
+            }
+            case "remove" -> {
+                edit.refuseOthers("op", "path", "field");
+                yield new Patch.Value(field, null);
+            }
+            default -> throw op.refusal("only put, add and remove take a field");
+        };
+        return new Edit.Update(edit.required("path").text(), patch);
     }
 
     private Patch patch(JsonPart edit, String path) {

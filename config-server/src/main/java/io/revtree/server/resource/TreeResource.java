@@ -5,9 +5,12 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
 import io.revtree.PageRequest;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
@@ -27,6 +30,8 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
+import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -52,12 +57,22 @@ public final class TreeResource {
         return parameter;
     }
 
+    /** Returns the value inside the node that the parameter {@code field} names; null for the whole node. */
+    private static @Nullable FieldPath field(Call call) {
+        String field = call.parameters().text("field");
+        return field == null ? null : NodeValues.path(field);
+    }
+
     // Reads
 
     /** Answers with a node, or with one page of a container. The parameter {@code container} demands one of them. */
     public static Reply get(Call call) {
         String path = path(call);
         TreeState state = call.state();
+        FieldPath field = field(call);
+        if (field != null) {
+            return value(call, state, path, field);
+        }
         Parameters parameters = call.parameters();
         int depth = parameters.depth();
         Place place = state.place(path);
@@ -75,6 +90,17 @@ public final class TreeResource {
         String tag = isTagged ? state.tag(path, depth).toString() : null;
         Reply reply = tag != null && Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get();
         return (tag == null ? reply : reply.tagged(tag)).showing(state.commit()).with("Vary", BinaryValues.HEADER);
+    }
+
+    /** Answers with one value of a node, and with the tag of the node's own fields. */
+    private static Reply value(Call call, TreeState state, String path, FieldPath field) {
+        call.parameters().refuseOthers();
+        NestedValue value = state.get(path, field);
+        String tag = state.tag(path, 0).toString();
+        Reply reply = Preconditions.isKnown(call, tag)
+                ? Reply.empty(304)
+                : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n");
+        return reply.tagged(tag).showing(state.commit());
     }
 
     private static Reply node(Call call, Message node) {
@@ -113,6 +139,10 @@ public final class TreeResource {
     /** Replaces the own fields of a node, or with {@code depth=all} everything below it too; or creates the node. */
     public static Reply put(Call call) {
         String path = path(call);
+        FieldPath field = field(call);
+        if (field != null) {
+            return writeValue(call, path, field, JsonBody.read(call, Reply.JSON, Map.of()));
+        }
         int depth = call.parameters().depth();
         if (depth > 0) {
             throw HttpFault.badRequest(
@@ -128,13 +158,31 @@ public final class TreeResource {
 
     public static Reply add(Call call) {
         String path = path(call);
+        FieldPath list = field(call);
+        if (list != null) {
+            return writeValue(call, path, list.with(new FieldPath.Append()), JsonBody.read(call, Reply.JSON, Map.of()));
+        }
         return write(call, new Edit.Add(path, message(call, path, true), false), true);
     }
 
     public static Reply remove(Call call) {
         String path = path(call);
         JsonBody.refuse(call);
-        return write(call, new Edit.Remove(path), true);
+        FieldPath field = field(call);
+        return field == null ? write(call, new Edit.Remove(path), true) : writeValue(call, path, field, null);
+    }
+
+    /** Sets or removes one value of a node. With {@code base}, the edit is made on that commit, and merged with those since. */
+    private static Reply writeValue(Call call, String path, FieldPath field, @Nullable JsonSource value) {
+        List<Condition> conditions = Preconditions.of(call).onPlace(path, false);
+        Edit edit = new Edit.Update(path, new Patch.Value(field, value));
+        Write write =
+                new Write.Edits(List.of(edit), conditions, call.parameters().text("base"));
+        try {
+            return new WriteCall(call).deciding(null).reply(write);
+        } catch (MergeConflictException e) {
+            throw conditions.isEmpty() ? e : RequestException.conditionFailed(String.valueOf(e.getMessage()));
+        }
     }
 
     private static Message message(Call call, String path, boolean inContainer) {

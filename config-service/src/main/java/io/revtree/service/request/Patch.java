@@ -1,8 +1,11 @@
 package io.revtree.service.request;
 
 import com.google.protobuf.Message;
+import io.revtree.FieldPath;
 import io.revtree.json.JsonPart;
+import io.revtree.json.JsonSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * New values for some own fields of a node. The forms differ in how much they replace. For a node with two labels,
@@ -30,7 +33,7 @@ public sealed interface Patch {
      *
      * @param name the name of the edit in errors
      * @param values the new values
-     * @param mask the paths of the fields to set or clear instead; a new value that it does not name is refused
+     * @param mask the field paths of the values to set or clear instead; a new value in a field that it does not lead to is refused
      */
     record Leaves(String name, Message values, List<String> mask) implements Patch {}
 
@@ -41,4 +44,12 @@ public sealed interface Patch {
      * @param assignments the assignments
      */
     record Assigned(List<String> assignments) implements Patch {}
+
+    /**
+     * One value at any depth, given exactly.
+     *
+     * @param field its place; {@code [+]} appends an element
+     * @param value the value in protobuf's JSON mapping; null clears a field, and removes an entry or an element
+     */
+    record Value(FieldPath field, @Nullable JsonSource value) implements Patch {}
 }

@@ -1,5 +1,6 @@
 package io.revtree.service.request;
 
+import io.revtree.FieldPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,13 @@ public sealed interface Write {
      * The opposite of the newest change of a place that is not undone yet. Another undo goes one commit further back.
      *
      * @param path the place, with everything below it
+     * @param field one value of the node at the path, which alone is taken back; null for all
      */
-    record Undo(String path) implements Write {}
+    record Undo(String path, @Nullable FieldPath field) implements Write {
+
+        /** Creates the undo of a whole place. */
+        public Undo(String path) {
+            this(path, null);
+        }
+    }
 }

@@ -11,6 +11,7 @@ import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
+import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
 import io.revtree.json.JsonCodec;
@@ -53,7 +54,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
         ConfigBranch target = branch.with(commitOptions(options));
         Deciding choices = new Deciding(root, target, options.choices());
         if (write instanceof Write.Edits edits) {
-            return edit(target, edits.base(), new EditRun(edits, snapshot, codec), choices, options);
+            return edit(target, edits.base(), new EditRun(edits, snapshot, root::schemaOf, codec), choices, options);
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
@@ -72,7 +73,11 @@ final class BranchHead extends SnapshotState implements TreeHead {
         if (write instanceof Write.CherryPick pick) {
             return end(choices.merging(decide -> target.prepareCherryPick(pick.revision(), decide)), options);
         }
-        Undoing undoing = new Undoing(root, snapshot, ((Write.Undo) write).path(), options.message());
+        Write.Undo undo = (Write.Undo) write;
+        FieldPath field = undo.field();
+        UndoEdits undoing = field == null
+                ? new Undoing(root, snapshot, undo.path(), options.message())
+                : new FieldUndoing(root, snapshot, undo.path(), field, options.message());
         return edit(target, snapshot.commit().id().toString(), undoing, choices, options)
                 .undoing(undoing.undone());
     }

@@ -1,9 +1,11 @@
 package io.revtree.service.root;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.Schema;
 import io.revtree.json.JsonCodec;
 import io.revtree.schema.ChildField;
 import io.revtree.service.request.Edit;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The conditions and edits of one request, made in a transaction. Each try of the commit runs them again. */
@@ -23,10 +26,18 @@ final class EditRun implements Consumer<ConfigTransaction> {
 
     private final Write.Edits request;
     private final ConfigSnapshot head;
+    private final Function<Descriptor, Schema> schemaOf;
     private final JsonCodec codec;
+    private final PositionGuard positions = new PositionGuard();
 
-    /** @param head the state whose schema spells the paths */
-    EditRun(Write.Edits request, ConfigSnapshot head, JsonCodec codec) {
+    /**
+     * Creates the run of a request.
+     *
+     * @param head the state whose schema spells the paths
+     * @param schemaOf returns the schema that the type of a node belongs to
+     */
+    EditRun(Write.Edits request, ConfigSnapshot head, Function<Descriptor, Schema> schemaOf, JsonCodec codec) {
+        this.schemaOf = schemaOf;
         this.request = request;
         this.head = head;
         this.codec = codec;
@@ -67,7 +78,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         } else if (edit instanceof Edit.Add add) {
             add(add, transaction);
         } else if (edit instanceof Edit.Update update) {
-            new Patching(transaction, update.path(), codec).apply(update.patch());
+            new Patching(transaction, update, schemaOf, codec, positions).apply();
         } else {
             transaction.remove(edit.path());
         }

@@ -1,45 +1,130 @@
 package io.revtree.service.root;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigTransaction;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
 import io.revtree.RevisionId;
+import io.revtree.Schema;
 import io.revtree.json.FieldValues;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonPart;
+import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.value.Assignment;
 import io.revtree.service.value.Assignments;
 import io.revtree.service.value.FieldUpdate;
+import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The application of a {@link Patch} to one node. Each form yields new values and, unless it merges, a mask. */
 final class Patching {
 
     private final ConfigTransaction transaction;
+    private final Edit.Update edit;
     private final String path;
+    private final Function<Descriptor, Schema> schemaOf;
     private final JsonCodec codec;
+    private final PositionGuard positions;
 
-    Patching(ConfigTransaction transaction, String path, JsonCodec codec) {
+    Patching(
+            ConfigTransaction transaction,
+            Edit.Update edit,
+            Function<Descriptor, Schema> schemaOf,
+            JsonCodec codec,
+            PositionGuard positions) {
         this.transaction = transaction;
-        this.path = path;
+        this.edit = edit;
+        this.path = edit.path();
+        this.schemaOf = schemaOf;
         this.codec = codec;
+        this.positions = positions;
     }
 
-    void apply(Patch patch) {
+    void apply() {
+        Patch patch = edit.patch();
         if (patch instanceof Patch.Merge merge) {
             transaction.update(path, merged(merge.changes()));
         } else if (patch instanceof Patch.Fields fields) {
             update(FieldUpdate.of(fields.values(), fields.names()));
             setUnknown(fields.values().getUnknownFields());
         } else if (patch instanceof Patch.Leaves leaves) {
-            update(FieldUpdate.of(leaves.values(), mask(leaves)));
+            setLeaves(leaves);
+        } else if (patch instanceof Patch.Value value) {
+            NestedValue node = valuesOf(transaction.get(path));
+            positions.check(edit, List.of(value.field()), node);
+            update(NodeValues.with(node, value.field(), value.value()));
         } else {
-            update(Assignments.toSet(((Patch.Assigned) patch).assignments(), transaction.get(path), codec));
+            assign(((Patch.Assigned) patch).assignments());
         }
+    }
+
+    private NestedValue valuesOf(Message node) {
+        return NodeValues.of(schemaOf.apply(node.getDescriptorForType()), node);
+    }
+
+    private void assign(List<String> assignments) {
+        Message node = transaction.get(path);
+        Descriptor type = node.getDescriptorForType();
+        Schema schema = schemaOf.apply(type);
+        List<FieldPath> fields = assignments.stream()
+                .map(each -> Assignment.parse(each, type, codec).path())
+                .toList();
+        positions.check(edit, fields, NodeValues.of(schema, node));
+        update(Assignments.toSet(assignments, node, schema).update());
+    }
+
+    /** Sets the fields that protobuf's own masks can name, and then copies the values at paths through lists, maps and the like. */
+    private void setLeaves(Patch.Leaves patch) {
+        Map<Boolean, List<String>> byPlainness = mask(patch).stream()
+                .collect(Collectors.partitioningBy(
+                        named -> isPlain(patch.values().getDescriptorForType(), named)));
+        List<FieldPath> nested = Objects.requireNonNull(byPlainness.get(false)).stream()
+                .map(NodeValues::path)
+                .toList();
+        if (!nested.isEmpty()) {
+            positions.check(edit, nested, valuesOf(transaction.get(path)));
+        }
+        update(FieldUpdate.of(patch.values(), Objects.requireNonNull(byPlainness.get(true))));
+        for (FieldPath field : nested) {
+            NestedValue place = NodeValues.toEdit(valuesOf(transaction.get(path)), field);
+            update(FieldUpdate.of(place, given(patch, field)));
+        }
+    }
+
+    private @Nullable Object given(Patch.Leaves patch, FieldPath field) {
+        try {
+            return valuesOf(patch.values()).at(field).value();
+        } catch (InvalidPathException e) {
+            throw RequestException.unfit(
+                    patch.name() + ": fields names " + field + ", but in patch, " + e.getMessage());
+        }
+    }
+
+    /** Returns whether a path has only the names of fields in single messages. */
+    private static boolean isPlain(Descriptor type, String named) {
+        Descriptor owner = type;
+        for (String name : named.split("\\.", -1)) {
+            FieldDescriptor field = owner == null ? null : owner.findFieldByName(name);
+            if (field == null) {
+                return false;
+            }
+            boolean isSingleMessage = !field.isRepeated() && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+            owner = isSingleMessage ? field.getMessageType() : null;
+        }
+        return true;
     }
 
     private void update(FieldUpdate fields) {
@@ -118,7 +203,8 @@ final class Patching {
     }
 
     private static boolean overlap(String one, String other) {
-        return (one + ".").startsWith(other + ".") || (other + ".").startsWith(one + ".");
+        String dotted = one.replace('[', '.') + ".";
+        return dotted.startsWith(other + ".") || (other + ".").startsWith(dotted);
     }
 
     /** Sets a field, and returns whether that was a change. The tree knows which fields it does not store. */

@@ -1,5 +1,6 @@
 package io.revtree.service.root;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
@@ -123,7 +124,8 @@ class SnapshotState implements TreeState {
 
     @Override
     public Stream<FoundNode> find(Search search) {
-        ValueFilter filter = new ValueFilter(search.where(), snapshot.typesOf(search.pattern()), codec);
+        List<Descriptor> types = snapshot.typesOf(search.pattern());
+        ValueFilter filter = new ValueFilter(search.where(), types, root.schemaOf(types.get(0)), codec);
         String after = search.after();
         return (after == null ? snapshot.find(search.pattern()) : snapshot.findAfter(search.pattern(), after))
                 .filter(node -> filter.test(node.message()));

@@ -9,12 +9,11 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.RequestException.Reason;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The edits of one undo: they take back the newest change of a place that is not undone yet. */
-final class Undoing implements Consumer<ConfigTransaction> {
+final class Undoing implements UndoEdits {
 
     private static final int SHORT_ID_DIGITS = 12;
 
@@ -36,8 +35,8 @@ final class Undoing implements Consumer<ConfigTransaction> {
         this.message = message;
     }
 
-    /** Returns the commit that the edits have taken back. */
-    Commit undone() {
+    @Override
+    public Commit undone() {
         return Objects.requireNonNull(undone);
     }
 
@@ -102,12 +101,12 @@ final class Undoing implements Consumer<ConfigTransaction> {
         return new RequestException(Reason.NOTHING_TO_UNDO, problem);
     }
 
-    private static String named(Commit commit) {
+    static String named(Commit commit) {
         String what = commit.message().lines().findFirst().orElse("");
         return shortId(commit) + (what.isEmpty() ? "" : ": " + what);
     }
 
-    private static String shortId(Commit commit) {
+    static String shortId(Commit commit) {
         return commit.id().toString().substring(0, SHORT_ID_DIGITS);
     }
 }

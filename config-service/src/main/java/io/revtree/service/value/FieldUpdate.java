@@ -1,8 +1,15 @@
 package io.revtree.service.value;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.revtree.json.FieldValues;
+import io.revtree.value.NestedValue;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * New values for some fields of a message.
@@ -16,5 +23,25 @@ public record FieldUpdate(Message message, FieldMask mask) {
     public static FieldUpdate of(Message message, List<String> paths) {
         return new FieldUpdate(
                 message, FieldMask.newBuilder().addAllPaths(paths).build());
+    }
+
+    /** Returns the update that gives one place in a node a value; null clears a field, and removes an entry or an element. */
+    public static FieldUpdate of(NestedValue place, @Nullable Object value) {
+        return of(NodeValues.checked(() -> place.replacedBy(value)), List.of(maskPath(place)));
+    }
+
+    /** Returns the path of the field that holds a place. A mask leads only into plain sub-messages. */
+    static String maskPath(NestedValue place) {
+        Deque<FieldDescriptor> fields = new ArrayDeque<>();
+        for (NestedValue part = place; part.above() != null; part = part.above()) {
+            FieldDescriptor field = part.field();
+            if (field == null || !FieldValues.hasFields(field)) {
+                fields.clear();
+            }
+            if (field != null) {
+                fields.push(field);
+            }
+        }
+        return fields.stream().map(FieldDescriptor::getName).collect(Collectors.joining("."));
     }
 }

@@ -3,6 +3,7 @@ package io.revtree.service.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Schema;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
@@ -16,12 +17,15 @@ class AssignmentsTest {
 
     private final JsonCodec json = new JsonCodec(Network.getDescriptor());
 
+    private final Schema schema = Schema.of(Network.getDescriptor());
+
     @Test
     void dotsSetFieldsOfSubMessages() {
         FieldUpdate fields = Assignments.toSet(
-                List.of("config.log_level=DEBUG", "config.retries=0", "vendor=Söhne & Co = 1"),
-                Adapter.getDefaultInstance(),
-                json);
+                        List.of("config.log_level=DEBUG", "config.retries=0", "vendor=Söhne & Co = 1"),
+                        Adapter.getDefaultInstance(),
+                        schema)
+                .update();
         assertThat(json.line(fields.message()))
                 .isEqualTo("{\"vendor\":\"Söhne & Co = 1\",\"config\":{\"log_level\":\"DEBUG\",\"retries\":0}}");
         assertThat(fields.mask().getPathsList()).containsExactly("config.log_level", "config.retries", "vendor");
@@ -46,7 +50,7 @@ class AssignmentsTest {
         assertMalformed("twice", "vlan=5", "vlan=6");
         assertThatThrownBy(() -> assign("colour=red"))
                 .hasMessageStartingWith("access.Device has no field colour; it has id, ");
-        assertThatThrownBy(() -> assign("vlan.x=red")).hasMessageContaining("has no fields of its own to set");
+        assertThatThrownBy(() -> assign("vlan.x=red")).hasMessageContaining("vlan: is a single value");
         assertThatThrownBy(() -> assign("vlan=many"))
                 .hasMessage("vlan: \"many\" is not a whole number from 0 to 4294967295");
         assertThatThrownBy(() -> assign("labels={")).hasMessageStartingWith("labels: the JSON ends too early");
@@ -61,6 +65,7 @@ class AssignmentsTest {
     }
 
     private FieldUpdate assign(String... assignments) {
-        return Assignments.toSet(List.of(assignments), Device.getDefaultInstance(), json);
+        return Assignments.toSet(List.of(assignments), Device.getDefaultInstance(), schema)
+                .update();
     }
 }

@@ -1,0 +1,214 @@
+package io.revtree.service.root;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
+import io.revtree.FieldPath;
+import io.revtree.Schema;
+import io.revtree.ShiftedElementException;
+import io.revtree.service.Place;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.value.FieldUpdate;
+import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ValueTrace;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The edit of an undo of one value: it takes back the newest change of that value that is not undone yet. It follows the value back
+ * through the commits of its node, also where elements had other positions. Used once.
+ */
+final class FieldUndoing implements UndoEdits {
+
+    /** The mark of an undo of a value, and that of {@link UndoHistory}. */
+    private static final Pattern MARK = Pattern.compile("^Undoes ([0-9a-f]{64}) (?:in|at) ", Pattern.MULTILINE);
+
+    /**
+     * A commit that changed the value.
+     *
+     * @param before the value before it; null if the commit inserted it as an element
+     * @param after the value that it left
+     */
+    private record Change(Commit commit, @Nullable NestedValue before, NestedValue after) {}
+
+    private final ConfigRoot root;
+    private final ConfigSnapshot head;
+    private final String path;
+    private final FieldPath field;
+    private final @Nullable String message;
+    private final Message node;
+    private final Schema schema;
+
+    /** The changes that were found so far, newest first. */
+    private final List<Change> changes = new ArrayList<>();
+
+    /** The oldest version of the node that was read, and the value in it; null if there is no older one. */
+    private Message version;
+
+    private @Nullable NestedValue value;
+    private @Nullable Commit undone;
+
+    /**
+     * Creates the edit for a transaction that begins at a state.
+     *
+     * @param message the message of the commit; null for one that names the undone commit
+     */
+    FieldUndoing(ConfigRoot root, ConfigSnapshot head, String path, FieldPath field, @Nullable String message) {
+        this.root = root;
+        this.head = head;
+        this.path = path;
+        this.field = field;
+        this.message = message;
+        this.node = head.get(path);
+        this.schema = root.schemaOf(node.getDescriptorForType());
+        this.version = node;
+    }
+
+    @Override
+    public Commit undone() {
+        return Objects.requireNonNull(undone);
+    }
+
+    @Override
+    public void accept(ConfigTransaction transaction) {
+        NestedValue place = NodeValues.own(NodeValues.of(schema, node), field);
+        NestedValue unused = NodeValues.toEdit(NodeValues.of(schema, node), field);
+        value = place;
+        Change change;
+        try (Stream<Commit> log = head.logOfOwnFields(path)) {
+            change = newestNotUndone(log.iterator());
+        }
+        requireSameNode(change.commit);
+        FieldUpdate update = takeBack(place, change.before);
+        transaction.update(path, update.message(), update.mask());
+        transaction.message((message == null ? "undo " + field + " of " + Undoing.named(change.commit) : message)
+                + "\n\nUndoes " + change.commit.id() + " in " + place.path() + " of " + head.canonicalPath(path));
+        undone = change.commit;
+    }
+
+    /** Skips each undo that returned the value to its state before an earlier commit, and all changes back to that commit. */
+    private Change newestNotUndone(Iterator<Commit> log) {
+        for (int i = 0; ; i++) {
+            Change change = change(i, log);
+            Matcher mark = MARK.matcher(change.commit.message());
+            if (!mark.find()) {
+                return change;
+            }
+            int target = i + 1;
+            while (!change(target, log).commit.id().toString().equals(mark.group(1))) {
+                target++;
+            }
+            if (!isEqual(change(target, log).before, change.after)) {
+                return change; // it took back only a part of the value
+            }
+            i = target;
+        }
+    }
+
+    /** Returns a change by its rank, and reads the log as far as that takes. */
+    private Change change(int rank, Iterator<Commit> log) {
+        while (changes.size() <= rank) {
+            Commit commit = log.hasNext() ? log.next() : null;
+            if (commit == null || commit.parents().isEmpty() || value == null) {
+                throw refusal("nothing is left to undo; no commit that is kept has changed it");
+            }
+            stepBack(commit, value);
+        }
+        return changes.get(rank);
+    }
+
+    private void stepBack(Commit commit, NestedValue after) {
+        if (!read(root.at(commit.id().toString())).equals(version)) {
+            throw refusal("the commit that changed it last may have been pruned; restore returns to any state");
+        }
+        ConfigSnapshot older = root.at(commit.parents().get(0).toString());
+        if (!older.exists(path) && !isSingleChild()) {
+            throw refusal("nothing is left to undo; it has not changed since commit " + Undoing.shortId(commit)
+                    + " added the node");
+        }
+        version = read(older);
+        ValueTrace trace = ValueTrace.beforeCommit(after, NodeValues.of(schema, version));
+        NestedValue end = trace.place();
+        if (trace.result() == ValueTrace.Result.UNCERTAIN) {
+            String list = Objects.requireNonNull(end.above()).path().toString();
+            throw new ShiftedElementException(
+                    path,
+                    list,
+                    "commit " + Undoing.shortId(commit) + " changed " + list + " so that " + end.path()
+                            + " may have been another element before; undo the whole list, or set the value");
+        }
+        if (trace.result() == ValueTrace.Result.FOUND) {
+            value = end;
+            if (!isEqual(end, after)) {
+                changes.add(new Change(commit, end, after));
+            }
+        } else if (end.position() >= 0 && end.pointer().equals(after.pointer())) {
+            value = null;
+            changes.add(new Change(commit, null, after));
+        } else {
+            throw refusal("nothing is left to undo; it has not changed since commit " + Undoing.shortId(commit)
+                    + " wrote " + end.path() + " as a whole");
+        }
+    }
+
+    private boolean isSingleChild() {
+        ConfigPath place = head.canonicalPath(path);
+        return !Place.of(head.get("/").getDescriptorForType(), place.above()).isContainer();
+    }
+
+    /** Returns the node in a state, with the type that it has in the head. */
+    private Message read(ConfigSnapshot state) {
+        try {
+            return node.newBuilderForType()
+                    .mergeFrom(state.get(path).toByteString())
+                    .buildPartial();
+        } catch (InvalidProtocolBufferException e) {
+            throw refusal("its earlier value does not fit the present schema");
+        }
+    }
+
+    /** Refuses a node in a container without keys whose position had another element before a commit. A restore knows that. */
+    private void requireSameNode(Commit commit) {
+        if (head.canonicalPath(path).isRoot() || isSingleChild()) {
+            return;
+        }
+        String container = head.canonicalPath(path).above().toString();
+        try (ConfigTransaction trial = root.begin(head.commit().id().toString())) {
+            trial.restore(path, commit.parents().get(0).toString());
+            if (trial.count(container) != head.count(container)) {
+                throw new ShiftedElementException(path, container);
+            }
+        }
+    }
+
+    /** Returns the update to an earlier value. A message or an entry that only the value has brought about goes with it. */
+    private static FieldUpdate takeBack(NestedValue present, @Nullable NestedValue earlier) {
+        if (earlier == null || earlier.value() != null) {
+            return FieldUpdate.of(present, earlier == null ? null : earlier.value());
+        }
+        NestedValue above = Objects.requireNonNull(present.above());
+        NestedValue earlierAbove = Objects.requireNonNull(earlier.above());
+        return earlierAbove.value() == null && above.parts().size() == 1
+                ? takeBack(above, earlierAbove)
+                : FieldUpdate.of(present, null);
+    }
+
+    private static boolean isEqual(@Nullable NestedValue one, NestedValue other) {
+        return one != null && one.toString().equals(other.toString());
+    }
+
+    private RequestException refusal(String problem) {
+        return Undoing.refusal(path + " " + field + ": " + problem);
+    }
+}

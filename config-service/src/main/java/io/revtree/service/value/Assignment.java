@@ -1,0 +1,178 @@
+package io.revtree.service.value;
+
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
+import io.revtree.json.FieldValues;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
+import io.revtree.service.request.RequestException;
+import io.revtree.value.NestedValue;
+import java.math.BigDecimal;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One argument of the form {@code FIELD=VALUE}. Lists, maps and messages are written as JSON, and single values without quotes.
+ *
+ * @param written the field as the user wrote it
+ * @param path the field
+ * @param value the text of the value
+ */
+public record Assignment(String written, FieldPath path, String value) {
+
+    private static final Pattern FREE_JSON =
+            Pattern.compile("(?s)[\\[{\"].*|true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?");
+
+    /** A number that would lose its last digit, and may well be a version: 1.10. */
+    private static final Pattern LAST_ZERO = Pattern.compile("-?(0|[1-9]\\d*)\\.\\d*0");
+
+    /**
+     * Splits an argument for a node of some type.
+     *
+     * @throws RequestException if it does not have the form, or its path is malformed
+     */
+    public static Assignment parse(String argument, Descriptor type, JsonCodec codec) {
+        int end = argument.indexOf('=');
+        if (end < 1) {
+            throw notAnAssignment(argument);
+        }
+        int dot = dotAfterMap(argument.substring(0, end), type, codec);
+        FieldPath path;
+        if (dot < 0) {
+            end = NodeValues.checked(() -> FieldPath.endIn(argument));
+            path = NodeValues.path(argument.substring(0, end));
+        } else {
+            path = NodeValues.path(argument.substring(0, dot))
+                    .with(new FieldPath.Name(argument.substring(dot + 1, end)));
+        }
+        if (end == argument.length()) {
+            throw notAnAssignment(argument);
+        }
+        return new Assignment(argument.substring(0, end), path, argument.substring(end + 1));
+    }
+
+    /** Returns an argument without its value, which may be a secret. */
+    public static String withoutValue(String argument) {
+        try {
+            return argument.substring(0, FieldPath.endIn(argument));
+        } catch (InvalidPathException e) {
+            return argument.split("=", 2)[0];
+        }
+    }
+
+    private static RequestException notAnAssignment(String argument) {
+        return RequestException.malformed("\"" + argument + "\" does not have the form FIELD=VALUE");
+    }
+
+    /**
+     * Returns the position of the dot behind a map that only sub-messages lead to; -1 if there is none. The key behind it can have any
+     * character, also those that a path cannot: {@code labels.a[..}.
+     */
+    private static int dotAfterMap(String written, Descriptor type, JsonCodec codec) {
+        Descriptor owner = type;
+        int from = 0;
+        for (int dot = written.indexOf('.'); dot >= 0; dot = written.indexOf('.', from)) {
+            FieldDescriptor field = codec.field(owner, written.substring(from, dot));
+            if (field == null || !FieldValues.hasFields(field)) {
+                return field != null && field.isMapField() ? dot : -1;
+            }
+            owner = field.getMessageType();
+            from = dot + 1;
+        }
+        return -1;
+    }
+
+    /** Returns whether the value is the word {@code null}. */
+    boolean isNull() {
+        return value.equals("null");
+    }
+
+    /**
+     * Reads the value for its place. The word {@code null} has no meaning of its own here.
+     *
+     * @return the value as protobuf's reflection has it
+     * @throws RequestException if it does not fit
+     */
+    @Nullable
+    Object valueFor(NestedValue place) {
+        try {
+            return place.read(JsonSource.ofJson(isJson(place) ? value : new JsonPrimitive(value).toString()));
+        } catch (InvalidJsonException e) {
+            refusePathIntoEntry(place);
+            throw RequestException.unfit(written + e.place().replaceFirst("^\\$", "") + ": " + e.problem());
+        }
+    }
+
+    /** Returns whether the value is written as JSON, and refuses one that would be misread. */
+    private boolean isJson(NestedValue place) {
+        if (place.isWholeList()) {
+            refuseSingleElement(Objects.requireNonNull(place.field()));
+            return true;
+        }
+        Descriptor type = place.messageType();
+        if (type == null || type.getFullName().equals("google.protobuf.StringValue")) {
+            return false;
+        }
+        if (!type.getFullName().equals("google.protobuf.Value")) {
+            return value.startsWith("{") || value.startsWith("[");
+        }
+        refuseVersion(place);
+        return isNull() || FREE_JSON.matcher(value).matches();
+    }
+
+    private void refuseSingleElement(FieldDescriptor list) {
+        if (!list.isMapField() && !value.startsWith("[")) {
+            boolean isText = list.getJavaType() == FieldDescriptor.JavaType.STRING
+                    || !FREE_JSON.matcher(value).matches();
+            String element = isText ? new JsonPrimitive(value).toString() : value;
+            throw RequestException.unfit(
+                    written + " is a list; write " + Arguments.quoted(written + "=[" + element + "]")
+                            + " for all of it; [+] appends an element, and [*] finds one");
+        }
+    }
+
+    private void refuseVersion(NestedValue place) {
+        NestedValue above = place.above();
+        if (above != null && above.isFree() && LAST_ZERO.matcher(value).matches()) {
+            throw RequestException.unfit(written + ": " + value + " can be a number or a version; write "
+                    + new BigDecimal(value).stripTrailingZeros().toPlainString() + " for the number, or "
+                    + Arguments.quoted(written + "=\"" + value + "\"") + " for the text");
+        }
+    }
+
+    /** Refuses a key that was meant as a key and a path into its value, and names the argument that does so. */
+    private void refusePathIntoEntry(NestedValue place) {
+        NestedValue map = place.above();
+        if (map == null || !map.isWholeList() || !place.isEntry() || place.messageType() == null) {
+            return;
+        }
+        FieldPath.Step last = place.path().steps().get(place.path().steps().size() - 1);
+        String key = ((FieldPath.Key) last).key();
+        if (!written.endsWith("." + key)) {
+            return;
+        }
+        String above = written.substring(0, written.length() - key.length() - 1);
+        for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
+            String inEntry = FieldPath.NODE.with(new FieldPath.Key(key.substring(0, dot))) + key.substring(dot);
+            if (leadsInto(map, inEntry) && !(place.isFree() && value.startsWith("{"))) {
+                throw RequestException.unfit(written + ": all that follows " + above
+                        + " is one key; to go on into an entry, write "
+                        + Arguments.quoted(above + inEntry + "=" + value));
+            }
+        }
+    }
+
+    private static boolean leadsInto(NestedValue map, String path) {
+        try {
+            NestedValue unused = map.toEdit(FieldPath.parse(path));
+            return true;
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.revtree.service.value;
+
+import com.google.protobuf.Message;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.Schema;
+import io.revtree.json.JsonSource;
+import io.revtree.service.request.RequestException;
+import io.revtree.value.NestedValue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Access to the values of a node by their field paths. A path that does not fit is a {@link RequestException}, since clients take the
+ * path of any other fault for that of a node.
+ */
+public final class NodeValues {
+
+    private NodeValues() {}
+
+    /** Returns a node as the value from which field paths lead. */
+    public static NestedValue of(Schema schema, Message node) {
+        return (NestedValue) schema.get(node, FieldPath.NODE);
+    }
+
+    /** Parses a field path. */
+    public static FieldPath path(String text) {
+        return checked(() -> FieldPath.parse(text));
+    }
+
+    /** Returns the value at a path among the own fields of a node, which may be unset. */
+    public static NestedValue own(NestedValue node, FieldPath field) {
+        return checked(() -> node.refusingChildren(field).at(field));
+    }
+
+    /**
+     * Returns a value for a reader. A field without presence has its default.
+     *
+     * @param path the path of the node, for the error
+     * @throws NodeNotFoundException if the value is unset
+     */
+    public static NestedValue present(String path, NestedValue node, FieldPath field) {
+        NestedValue value = own(node, field).orDefault();
+        if (value.value() == null) {
+            throw new NodeNotFoundException(path, field + " is not set");
+        }
+        return value;
+    }
+
+    /** Returns the place at a path among the own fields of a node, to give it a value. */
+    public static NestedValue toEdit(NestedValue node, FieldPath field) {
+        if (field.steps().isEmpty()) {
+            throw RequestException.malformed("the field is empty; leave it out to name the whole node");
+        }
+        return checked(() -> editable(node.refusingChildren(field).toEdit(field)));
+    }
+
+    /**
+     * Returns the update that gives one place a value.
+     *
+     * @param value the value in protobuf's JSON mapping; null clears a field, and removes an entry or an element
+     * @throws io.revtree.json.InvalidJsonException if the value does not fit the place
+     */
+    public static FieldUpdate with(NestedValue node, FieldPath field, @Nullable JsonSource value) {
+        NestedValue place = toEdit(node, field);
+        return FieldUpdate.of(place, value == null ? null : place.read(value));
+    }
+
+    /** Refuses a field that the schema does not have, which an update keeps as it is stored. */
+    static NestedValue editable(NestedValue place) {
+        if (place.field() == null && place.messageType() == null) {
+            throw RequestException.unfit(place.path() + ": the schema does not have this field; add it there first");
+        }
+        return place;
+    }
+
+    /** Runs a use of field paths, and turns its faults into refusals of the request. */
+    public static <T> T checked(Supplier<T> use) {
+        try {
+            return use.get();
+        } catch (InvalidPathException e) {
+            throw RequestException.unfit(String.valueOf(e.getMessage()).replaceFirst("^the node: ", ""));
+        }
+    }
+}
