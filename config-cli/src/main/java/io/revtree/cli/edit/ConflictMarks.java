@@ -1,5 +1,6 @@
 package io.revtree.cli.edit;
 
+import io.revtree.cli.format.LineDiff;
 import io.revtree.cli.terminal.CommandFault;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,41 +95,12 @@ final class ConflictMarks {
     /** Returns the lines that differ between the text and its version with some places as the user has them. */
     private static Hunk hunk(Set<String> places, List<String> text, Function<Set<String>, String> version) {
         List<String> other = version.apply(places).lines().toList();
-        int most = Math.min(text.size(), other.size());
-        int begin = 0;
-        while (begin < most && text.get(begin).equals(other.get(begin))) {
-            begin++;
+        List<LineDiff.Run> runs = LineDiff.between(text, other);
+        if (runs.isEmpty()) {
+            return new Hunk(places, text.size(), text.size(), List.of());
         }
-        int after = 0;
-        while (after < most - begin && text.get(text.size() - 1 - after).equals(other.get(other.size() - 1 - after))) {
-            after++;
-        }
-        int end = text.size() - after;
-        int otherEnd = other.size() - after;
-        boolean isAddition = begin == end;
-        boolean isRemoval = begin == otherEnd;
-        int back = isAddition == isRemoval
-                ? 0
-                : toOutermostLine(isAddition ? other : text, begin, Math.max(end, otherEnd));
-        return new Hunk(places, begin - back, end - back, other.subList(begin - back, otherEnd - back));
-    }
-
-    /**
-     * Returns how many lines further up some additional lines should begin. If the lines around them are alike, as
-     * brackets are, the same text can be made in several ways; the clearest one begins with the least indented line.
-     */
-    private static int toOutermostLine(List<String> lines, int begin, int end) {
-        int best = 0;
-        for (int back = 1; back <= begin && lines.get(begin - back).equals(lines.get(end - back)); back++) {
-            if (indentation(lines.get(begin - back)) < indentation(lines.get(begin - best))) {
-                best = back;
-            }
-        }
-        return best;
-    }
-
-    private static int indentation(String line) {
-        return line.length() - line.stripLeading().length();
+        LineDiff.Run all = runs.get(0).through(runs.get(runs.size() - 1));
+        return new Hunk(places, all.oldBegin(), all.oldEnd(), other.subList(all.newBegin(), all.newEnd()));
     }
 
     /** Returns a hunk that overlaps with another one, or follows on it without a line between; null if there is none. */

@@ -1,12 +1,16 @@
 package io.revtree.cli.read;
 
+import io.revtree.ConfigChange;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.request.DiffRequest;
-import io.revtree.value.ChangeLines;
+import io.revtree.service.request.RefKind;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -18,13 +22,23 @@ import picocli.CommandLine.Parameters;
             "A line with + or - is an added or removed node with its own fields. A line with ~ is a leaf with its old"
                     + " and new value, where a default value may show as unset, or an element that was inserted, removed or moved."
         },
-        footer = {"", "Examples:", "  revtree diff main~1", "  revtree diff before-upgrade main /devices/olt-01"})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree diff main~1",
+            "  revtree diff before-upgrade main /devices/olt-01",
+            "  revtree diff main...upgrade --unified"
+        })
 public final class DiffCommand extends ServiceCommand {
+
+    private static final String RANGE = "...";
 
     @Parameters(
             index = "0",
             paramLabel = "FROM",
-            description = "The old state: a branch, a tag, a commit id or main~3.")
+            description =
+                    "The old state: a branch, a tag, a commit id or main~3. With A...B instead of FROM and TO, B is"
+                            + " compared with the merge base of both; an empty side is --branch.")
     private String from = "";
 
     @Parameters(
@@ -46,8 +60,8 @@ public final class DiffCommand extends ServiceCommand {
             description = "Print a JSON Patch (RFC 6902) that turns the export of FROM into that of TO.")
     private boolean jsonPatch;
 
-    @Option(names = "--whole", description = "Print a changed list, map, Struct or Any whole, instead of its leaves.")
-    private boolean isWhole;
+    @Mixin
+    private DiffStyle style = new DiffStyle();
 
     private boolean hasChanges;
 
@@ -64,21 +78,50 @@ public final class DiffCommand extends ServiceCommand {
         if (jsonPatch && !below.equals("/")) {
             throw usage("a JSON Patch covers the whole tree; leave out PATH");
         }
+        if (jsonPatch && style.isUnified()) {
+            throw usage("give either --json-patch or --unified");
+        }
         try (TreeConnection tree = openToRead()) {
-            String after = to.isEmpty() || isPath ? tree.branch() : to;
-            DiffRequest request = new DiffRequest(from, after, below.equals("/") ? null : below, false);
+            DiffRequest request = request(tree, isPath ? "" : to, below.equals("/") ? null : below);
             if (jsonPatch) {
                 out.line(tree.service().jsonPatch(request));
                 return;
             }
-            ChangeLines lines = tree.changeLines(out, isWhole);
+            Consumer<ConfigChange> printer = style.printer(tree, out);
             tree.service().diff(request).changes().forEach(change -> {
                 hasChanges = true;
-                lines.print(change);
+                printer.accept(change);
             });
             if (!hasChanges) {
-                ReadCommand.checkExists(tree.at(after), below);
+                ReadCommand.checkExists(tree.at(request.to()), below);
             }
         }
+    }
+
+    /** Returns the request for FROM and a new state, which is empty if the user has given none. */
+    private DiffRequest request(TreeConnection tree, String after, @Nullable String below) {
+        int dots = from.indexOf(RANGE);
+        if (dots < 0 || isRef(tree, from.split("~", 2)[0])) {
+            return new DiffRequest(from, orBranch(after, tree), below, false);
+        }
+        if (!after.isEmpty()) {
+            throw usage(from + " names both states; leave out " + after);
+        }
+        return new DiffRequest(
+                orBranch(from.substring(0, dots), tree),
+                orBranch(from.substring(dots + RANGE.length()), tree),
+                below,
+                true);
+    }
+
+    /** Returns whether the dots are part of the name of a branch or a tag. */
+    private static boolean isRef(TreeConnection tree, String name) {
+        return name.contains(RANGE)
+                && Stream.of(RefKind.values())
+                        .anyMatch(kind -> tree.service().refs(kind, name, 1).containsKey(name));
+    }
+
+    private static String orBranch(String revision, TreeConnection tree) {
+        return revision.isEmpty() ? tree.branch() : revision;
     }
 }

@@ -1,13 +1,15 @@
 package io.revtree.cli.read;
 
 import io.revtree.Commit;
+import io.revtree.ConfigChange;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.FirstChanges;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code show} command, which prints one commit with its changes. */
@@ -26,8 +28,8 @@ public final class ShowCommand extends ServiceCommand {
             description = "The branch, tag or commit; by default the newest commit of --branch.")
     private String rev = "";
 
-    @Option(names = "--whole", description = "Print a changed list, map, Struct or Any whole, instead of its leaves.")
-    private boolean isWhole;
+    @Mixin
+    private DiffStyle style = new DiffStyle();
 
     @Override
     protected boolean isPaged() {
@@ -37,6 +39,7 @@ public final class ShowCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         try (TreeConnection tree = openToRead()) {
+            Consumer<ConfigChange> printer = style.printer(tree, out);
             Commit commit = tree.at(rev.isEmpty() ? null : rev).commit();
             out.line("commit " + commit.id());
             commit.parents().forEach(parent -> out.line("parent " + parent));
@@ -44,17 +47,17 @@ public final class ShowCommand extends ServiceCommand {
             out.line("time   " + commit.time());
             commit.message().lines().forEach(line -> out.line("    " + Text.plain(line)));
             if (!commit.parents().isEmpty()) {
-                printChanges(commit, tree, out);
+                printChanges(commit, tree, printer, out);
             }
         }
     }
 
-    private void printChanges(Commit commit, TreeConnection tree, Output out) {
+    private static void printChanges(Commit commit, TreeConnection tree, Consumer<ConfigChange> printer, Output out) {
         FirstChanges changes = tree.service().changes(commit, Integer.MAX_VALUE);
         if (changes == null) {
             out.line("-- the parent was pruned, so the changes are not known");
         } else {
-            changes.shown().forEach(tree.changeLines(out, isWhole)::print);
+            changes.shown().forEach(printer);
         }
     }
 }

@@ -77,6 +77,11 @@ public final class Style implements ChangeLines.Highlighter {
         return colored("36", text);
     }
 
+    /** Returns a text in bold. */
+    public String heading(String text) {
+        return colored("1", text);
+    }
+
     /** Returns a text in the colour of conflicts. */
     public String conflict(String text) {
         return colored("1;31", text);

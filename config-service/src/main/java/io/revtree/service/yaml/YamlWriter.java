@@ -45,6 +45,11 @@ public final class YamlWriter implements JsonSink {
         return text.toString();
     }
 
+    /** Returns the number of characters that were written. */
+    public int length() {
+        return text.length();
+    }
+
     @Override
     public void beginObject() {
         begin(false);
