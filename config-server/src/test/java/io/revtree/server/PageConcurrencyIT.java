@@ -137,7 +137,7 @@ class PageConcurrencyIT {
             assertThat(browser.address()).isEqualTo("/tree/notes/0");
 
             browser.find("main button", "Remove").click();
-            browser.find("dialog .before", "edited");
+            browser.find("dialog .minus", "edited");
             network.root.remove("/notes/0");
             browser.find("dialog button.main").click();
             browser.find("dialog .problem", "in the meantime");
@@ -145,7 +145,7 @@ class PageConcurrencyIT {
             assertThat(notes()).containsExactly("third");
 
             browser.go("/tree/notes/0");
-            assertThat(browser.all("td.do button"))
+            assertThat(browser.all("button[aria-label^='Put back']"))
                     .as("the earlier value is that of another note")
                     .isEmpty();
 
@@ -154,7 +154,7 @@ class PageConcurrencyIT {
             colleaguePatches("/tree/notes/0", "{\"text\": \"theirs\"}");
             browser.preview();
             browser.find("dialog label", "Take your change").click();
-            browser.find("dialog .before", "theirs");
+            browser.find("dialog .plan > .changes > .changed .minus", "theirs");
         }
     }
 

@@ -82,9 +82,9 @@ class PageFormsIT {
             browser.find("[name=elements]").sendKeys(Keys.chord(Keys.CONTROL, Keys.END), "d\ne");
             browser.fill("extra", "{\"a\": \"8080\", \"b\": \"\", \"c\": {}}");
             browser.preview();
-            assertThat(browser.all("dialog dd"))
+            assertThat(browser.all("dialog .row .value"))
                     .map(WebElement::getText)
-                    .containsExactly("8080", "null", "[]", "\"8080\"", "\"\"", "{}");
+                    .containsExactly("8080", "\"8080\"", "null", "\"\"", "[]", "{}");
             browser.commit();
 
             assertThat(cable("a")).contains("\"a\\r\\nb\\nc\\r\\nd\\r\\ne\"", "\"x\\ry\\r\\n\"");

@@ -493,12 +493,10 @@ class PageIT {
             browser.find("button", "Merge into main").click();
             browser.find("dialog label", "Take rollout");
             browser.hold("dry_run=");
-            browser.all("dialog label").stream()
-                    .filter(label -> label.getText().contains("Take rollout"))
-                    .forEach(label -> {
-                        label.click();
-                        browser.awaitHeld();
-                    });
+            browser.find("dialog button", "Keep main everywhere").click();
+            browser.awaitHeld();
+            browser.all("dialog .theirs input").forEach(WebElement::click);
+            browser.find("dialog .changed", "olt-02");
             browser.find("dialog .after", "300");
             browser.release();
 
