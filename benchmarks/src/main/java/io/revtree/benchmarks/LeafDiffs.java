@@ -1,6 +1,8 @@
 package io.revtree.benchmarks;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.LeafChange;
 import io.revtree.Schema;
@@ -19,7 +21,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Finds the leaves in which two commits differ, in a list of messages inside an Any. Each call unpacks both lists. */
+/** Finds the leaves in which two commits differ, in a long list of messages. */
 @SuppressWarnings("NullAway.Init") // the set-up sets the fields
 public class LeafDiffs extends Averaged {
 
@@ -30,45 +32,45 @@ public class LeafDiffs extends Averaged {
     @Param({"ten", "all"})
     public String changes;
 
+    /** The list is in an {@code any}, or in the node itself, which is read as a {@code generated} class or as a {@code dynamic} message. */
+    @Param({"any", "generated", "dynamic"})
+    public String holder;
+
     private ConfigRoot root;
     private Schema schema;
 
     static Stream<Goal> goals() {
-        return Stream.of(
-                new Goal(
-                        "leaves of 10 changes in a list of 10,000 messages",
-                        "ms",
-                        true,
-                        50,
-                        figures -> millis(figures, 10_000, "ten")),
-                growth("ten times the list, relative to that", "ten"),
-                new Goal(
-                        "all 10,000 edited and shuffled",
-                        "ms",
-                        true,
-                        Double.NaN,
-                        figures -> millis(figures, 10_000, "all")),
-                growth("ten times that list, relative to that", "all"));
+        return Stream.of("any", "generated", "dynamic")
+                .flatMap(holder -> Stream.of(
+                        goal("leaves of 10 changes in a list of 10,000 messages, " + holder, 50, "ten", holder),
+                        growth("ten", holder),
+                        goal("all 10,000 edited and shuffled", Double.NaN, "all", holder),
+                        growth("all", holder)));
     }
 
-    private static Goal growth(String what, String changes) {
+    private static Goal goal(String what, double bound, String changes, String holder) {
+        return new Goal(what, "ms", true, bound, figures -> millis(figures, 10_000, changes, holder));
+    }
+
+    private static Goal growth(String changes, String holder) {
         return new Goal(
-                what,
+                "100,000 relative to that",
                 "times",
                 true,
                 25,
-                figures -> millis(figures, 100_000, changes) / millis(figures, 10_000, changes));
+                figures -> millis(figures, 100_000, changes, holder) / millis(figures, 10_000, changes, holder));
     }
 
-    private static double millis(Figures figures, int elements, String changes) {
-        return figures.score("LeafDiffs.leaves", "elements=" + elements, "changes=" + changes) / 1_000;
+    private static double millis(Figures figures, int elements, String changes, String holder) {
+        return figures.score("LeafDiffs.leaves", "elements=" + elements, "changes=" + changes, "holder=" + holder)
+                / 1_000;
     }
 
     @Setup
     public void commit() {
         List<Route> routes = new ArrayList<>(
                 IntStream.range(0, elements).mapToObj(LeafDiffs::route).toList());
-        root = ConfigRoot.create(KvStores.open("memory:"), router(routes));
+        root = ConfigRoot.create(KvStores.open("memory:"), node(routes));
         Random random = new Random(1);
         if (changes.equals("all")) {
             routes.replaceAll(LeafDiffs::edited);
@@ -79,7 +81,7 @@ public class LeafDiffs extends Averaged {
             random.ints(2, 0, elements).forEach(routes::remove);
             random.ints(2, 0, elements).forEach(at -> routes.add(at / 2, routes.remove(at)));
         }
-        root.update("/", router(routes));
+        root.update("/", node(routes));
         schema = root.head().schema();
         if (changes.equals("ten") && leaves().size() != 10) {
             throw new IllegalStateException("ten changes have " + leaves().size() + " leaves");
@@ -102,10 +104,13 @@ public class LeafDiffs extends Averaged {
         return route.toBuilder().setWeight(50).build();
     }
 
-    private static Router router(List<Route> routes) {
-        return Router.newBuilder()
-                .setConfig(Any.pack(RouteTable.newBuilder().addAllRoutes(routes).build()))
-                .build();
+    private Message node(List<Route> routes) {
+        RouteTable table = RouteTable.newBuilder().addAllRoutes(routes).build();
+        return switch (holder) {
+            case "any" -> Router.newBuilder().setConfig(Any.pack(table)).build();
+            case "dynamic" -> DynamicMessage.newBuilder(table).build();
+            default -> table;
+        };
     }
 
     @TearDown

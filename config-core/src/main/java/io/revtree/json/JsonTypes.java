@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -89,9 +88,7 @@ final class JsonTypes {
     Message unpack(String url, ByteString bytes, int depth) {
         Descriptor type = depth < DEPTH_MAX ? find(url) : null;
         try {
-            return type == null
-                    ? null
-                    : DynamicMessage.newBuilder(type).mergeFrom(bytes).buildPartial();
+            return type == null ? null : LazyMessage.parse(type, bytes);
         } catch (InvalidProtocolBufferException e) {
             return null;
         }
