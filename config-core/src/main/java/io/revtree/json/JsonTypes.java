@@ -94,6 +94,13 @@ final class JsonTypes {
         }
     }
 
+    /** Returns the name of the type that a mistyped URL probably means; null if there is none. */
+    @Nullable
+    String nearest(String url) {
+        String name = url.substring(url.lastIndexOf('/') + 1);
+        return byName.containsKey(name) ? "type.googleapis.com/" + name : Misspelling.nearest(name, byName.keySet());
+    }
+
     /** Returns the field that a member of an object stands for. A proto name goes before another field's JSON name. */
     @Nullable
     FieldDescriptor field(Descriptor type, String member) {

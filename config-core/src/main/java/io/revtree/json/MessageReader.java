@@ -15,7 +15,6 @@ import com.google.protobuf.UnknownFieldSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads messages from JSON: what {@link MessageWriter} writes, and all spellings that protobuf's JSON mapping allows. */
@@ -163,8 +162,7 @@ final class MessageReader {
     private FieldDescriptor field(String name, JsonObject object, Descriptor type) {
         FieldDescriptor field = types.field(type, name);
         if (field == null) {
-            throw new UnfitJsonException(type.getFullName() + " has no field " + name + "; it has "
-                    + type.getFields().stream().map(FieldDescriptor::getName).collect(Collectors.joining(", "))
+            throw new UnfitJsonException(Misspelling.noField(type, name)
                     + (source.definesAnchor(object, name) ? "; if it only holds anchors, name it x-" + name : ""));
         }
         if (!name.equals(field.getName()) && object.has(field.getName())) {
@@ -286,8 +284,10 @@ final class MessageReader {
     private ByteString content(String url, JsonObject object) {
         Descriptor type = types.find(url);
         if (type == null) {
-            throw new UnfitJsonException("the schema has no type for " + url
-                    + "; add the file that declares it to the schema, or give the bytes in " + OpaqueForm.BYTES);
+            String near = types.nearest(url);
+            throw new UnfitJsonException("the schema has no type for " + url + "; "
+                    + (near == null ? "add" : "did you mean " + near + "? Otherwise add")
+                    + " the file that declares it to the schema, or give the bytes in " + OpaqueForm.BYTES);
         }
         Message.Builder content = DynamicMessage.newBuilder(type);
         JsonObject members = new JsonObject();

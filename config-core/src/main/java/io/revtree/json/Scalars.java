@@ -13,7 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Converts numbers, strings, bytes and enums to protobuf's JSON mapping, and back from all its spellings. */
@@ -213,12 +214,15 @@ final class Scalars {
         }
         EnumValueDescriptor numbered = numbered(type, json);
         if (numbered == null) {
+            List<String> names =
+                    type.getValues().stream().map(EnumValueDescriptor::getName).toList();
+            String upper = text(json).toUpperCase(Locale.ROOT);
             throw new UnfitJsonException(
                     json,
-                    "is not a value of " + type.getFullName() + "; it has "
-                            + type.getValues().stream()
-                                    .map(EnumValueDescriptor::getName)
-                                    .collect(Collectors.joining(", ")));
+                    "is not a value of " + type.getFullName() + "; "
+                            + (names.contains(upper)
+                                    ? "did you mean " + upper + "?"
+                                    : Misspelling.advice(text(json), names)));
         }
         return numbered;
     }

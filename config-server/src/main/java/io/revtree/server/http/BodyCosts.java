@@ -13,7 +13,7 @@ import io.revtree.service.TreeState;
  */
 public record BodyCosts(long workBytesMax) {
 
-    /** Returns the estimate for the JSON that a call has received. */
+    /** Returns the estimate for the JSON or YAML that a call has received. */
     public long ofJson(Call call) {
         byte[] body = call.received();
         if (body.length == 0) {
@@ -23,21 +23,31 @@ public record BodyCosts(long workBytesMax) {
         boolean isForNode = PathPrefix.isAt(call.path(), TreeUrl.PREFIX);
         String place = isForNode ? call.path().substring(TreeUrl.PREFIX.length()) : "";
         String path = place.length() > 1 ? place : call.parameters().peek("path");
-        long cost = JsonCost.of(body, null);
-        if (cost > EditedNodes.ROUGH_BYTES_MAX) {
-            SchemaTypes types = new SchemaTypes(head.schema());
-            cost = types.leadsToFreeForm(path) ? cost : JsonCost.of(body, types);
-        }
+        long cost = call.bodyType().equals(Reply.YAML) ? ofYaml(call) : ofJson(body, head, path);
         if (cost > workBytesMax) {
             return cost;
         }
         EditedNodes nodes = new EditedNodes(head);
-        if (isForNode) {
+        if (isForNode || !path.isEmpty()) {
             nodes.accept(path.isEmpty() ? "/" : path);
         } else {
             JsonCost.forEachEditedPath(body, nodes);
         }
         boolean mayPatch = !isForNode || call.method().equals("PATCH");
         return nodes.addedTo(cost, mayPatch ? EditedNodes.PER_PATCHED_BYTE : EditedNodes.PER_EDITED_BYTE, workBytesMax);
+    }
+
+    private static long ofJson(byte[] body, TreeState head, String path) {
+        long worst = JsonCost.of(body, null);
+        if (worst <= EditedNodes.ROUGH_BYTES_MAX) {
+            return worst;
+        }
+        SchemaTypes types = new SchemaTypes(head.schema());
+        return types.leadsToFreeForm(path) ? worst : JsonCost.of(body, types);
+    }
+
+    private static long ofYaml(Call call) {
+        call.reserve((long) call.received().length * JsonCost.PER_BYTE_OF_YAML);
+        return JsonCost.ofYaml(call.body(Reply.YAML));
     }
 }

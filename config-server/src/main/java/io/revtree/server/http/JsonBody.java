@@ -1,11 +1,13 @@
 package io.revtree.server.http;
 
 import io.revtree.json.JsonPart;
+import io.revtree.json.JsonSource;
+import io.revtree.service.yaml.YamlText;
 import java.util.Map;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON in the body of a request. */
+/** The JSON in the body of a request. A value of the tree can also be YAML. */
 public final class JsonBody {
 
     /** The length of what some clients send for no body: {@code null}, or {@code {}} with the end of a line. */
@@ -21,6 +23,13 @@ public final class JsonBody {
      */
     public static JsonPart read(Call call, String type, Map<String, Integer> itemsMax) {
         return JsonPart.parse("the body", call.body(type), itemsMax);
+    }
+
+    /** Returns a body that is one value of the tree, as JSON or as YAML. */
+    public static JsonSource value(Call call) {
+        return call.bodyType().equals(Reply.YAML)
+                ? new YamlText(call.body(Reply.YAML))
+                : read(call, Reply.JSON, Map.of());
     }
 
     /** Parses a body that is optional; returns null if there is none, and refuses one that is not JSON. */

@@ -4,6 +4,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.revtree.ConfigPath;
 import io.revtree.server.transport.SchemaTypes;
+import io.revtree.service.yaml.YamlWeight;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ public final class JsonCost {
 
     /** The body, and its decoded text. */
     private static final int PER_BYTE = 4;
+
+    /** The same for YAML, with the buffers of its parser and the names of its anchors. */
+    static final int PER_BYTE_OF_YAML = 32;
 
     /** The further copies of a string: in the elements and the message, for the store, and in the answer. */
     private static final int PER_BYTE_OF_STRING = 6;
@@ -80,6 +84,25 @@ public final class JsonCost {
                 path -> editsFreeFormNode.compareAndSet(false, types != null && types.leadsToFreeForm(path));
         long cost = new JsonCost(json, types, check).scan();
         return editsFreeFormNode.get() ? of(json, null) : cost;
+    }
+
+    /**
+     * Returns the estimate in bytes for a YAML text, with its aliases written out. It is the worst that any schema has.
+     * {@link #PER_BYTE_OF_YAML} must be reserved for the estimate itself.
+     */
+    static long ofYaml(String yaml) {
+        AtomicBoolean hasEncodedFields = new AtomicBoolean();
+        long cost = YamlWeight.of(yaml, FREE_FORM.object, scalar -> {
+            hasEncodedFields.compareAndSet(false, scalar.equals("@unknown") || scalar.equals("@base64"));
+            return FREE_FORM.scalar
+                    + (long) (scalar.length() * PER_BYTE_OF_STRING * WIDE)
+                    + scalar.chars().filter(c -> c == ',').count() * PER_COMMA_IN_STRING;
+        });
+        // An alias can make any text the value of such a member.
+        long encoded = hasEncodedFields.get()
+                ? YamlWeight.of(yaml, 0, scalar -> (long) scalar.length() * PER_BYTE_OF_ENCODED_FIELDS)
+                : 0;
+        return cost + encoded + (long) yaml.length() * PER_BYTE_OF_YAML;
     }
 
     /** Passes on the path of each edit in the body of a commit. */

@@ -9,6 +9,7 @@ import io.revtree.RuleViolationException;
 import io.revtree.ShiftedElementException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
+import io.revtree.json.InvalidJsonException;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.json.FaultReason;
 import io.revtree.service.json.TreeJson;
@@ -68,6 +69,12 @@ public final class Problem {
             out.name("transaction").value(unknown.transactionId().toString());
         } else if (fault instanceof MergeConflictException conflict) {
             json.conflicts(out, conflict.conflicts());
+        } else if (fault instanceof InvalidJsonException invalid && invalid.line() > 0) {
+            out.name("line").value(invalid.line());
+            if (invalid.column() > 0) {
+                out.name("column").value(invalid.column());
+            }
+            out.name("problem").value(invalid.problem());
         } else if (fault instanceof ShiftedElementException shifted) {
             out.name("container").value(shifted.container());
         } else if (fault instanceof RuleViolationException refused) {

@@ -25,6 +25,8 @@ public record Reply(
 
     public static final String JSON = "application/json";
 
+    public static final String YAML = "application/yaml";
+
     /** Without a buffer, each quote and comma would pass the encoder alone. */
     private static final int BUFFER_CHARS = 512;
 

@@ -5,11 +5,13 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.options.Access;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.Reply;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.TreeState;
+import io.revtree.service.value.NodeValues;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +24,13 @@ final class PlaceResource {
     static Reply reply(Call call) {
         TreeState state = call.state();
         String given = call.parameters().text("path");
+        String within = call.parameters().text("field");
         call.parameters().refuseOthers();
         ConfigPath path = state.place(given == null ? "/" : given).path();
         List<ChildSummary> children = state.children(path.toString());
         FieldAnnotations annotations = new FieldAnnotations(state.schema());
         Declaration declared = Declaration.of(state.schema().root(), annotations, path);
+        FieldDescriptor inner = within == null ? null : fieldAt(state, path, NodeValues.path(within));
         return Reply.json(out -> {
             out.beginObject();
             out.name("path").value(path.toString());
@@ -35,6 +39,9 @@ final class PlaceResource {
             out.name("in_container").value(declared.isInContainer());
             if (declared.list() != null) {
                 out.name("list").value(declared.list().toString());
+            }
+            if (inner != null) {
+                field(out.name("field"), inner, false, annotations.access(inner));
             }
             out.name("fields").beginArray();
             for (FieldDescriptor field : declared.type().getFields()) {
@@ -58,6 +65,12 @@ final class PlaceResource {
             out.endArray();
             out.endObject();
         });
+    }
+
+    /** Returns the field that has the value or element at a field path. Only the stored node tells the type in an Any. */
+    private static @Nullable FieldDescriptor fieldAt(TreeState state, ConfigPath node, FieldPath field) {
+        return NodeValues.own(NodeValues.of(state.schema(), state.get(node.toString(), 0)), field)
+                .field();
     }
 
     /**

@@ -50,6 +50,7 @@ public final class Routes {
                 new Route("GET", "/v1/find", READ, StateResource::find),
                 new Route("GET", "/v1/search", READ, StateResource::search),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),
+                new Route("POST", "/v1/parse", WRITE, ParseResource::reply),
                 new Route("GET", "/v1/log", READ, HistoryResource::log),
                 new Route("GET", "/v1/diff", READ, HistoryResource::diff),
                 new Route("GET", "/v1/blame", READ, HistoryResource::blame),

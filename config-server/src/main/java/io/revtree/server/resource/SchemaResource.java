@@ -50,7 +50,7 @@ public final class SchemaResource {
         if (given != null) {
             return given;
         }
-        if (call.parameters().text("path") != null) {
+        if (call.parameters().text("path") != null || call.parameters().text("field") != null) {
             return PLACE;
         }
         return call.request().getHeaders().getQualityCSV(HttpHeader.ACCEPT).stream()

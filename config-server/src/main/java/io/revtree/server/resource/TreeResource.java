@@ -10,6 +10,7 @@ import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
 import io.revtree.PageRequest;
 import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSink;
 import io.revtree.json.JsonSource;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
@@ -31,9 +32,12 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.yaml.YamlWriter;
 import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +83,15 @@ public final class TreeResource {
         boolean isContainer = parameters.text("container") == null ? place.isContainer() : parameters.flag("container");
         PageRequest page = isContainer ? parameters.page() : null;
         boolean isTagged = parameters.text("etag") == null || parameters.flag("etag");
+        boolean isYaml = isYaml(call);
         parameters.refuseOthers();
+        if (isYaml && isContainer) {
+            throw HttpFault.badRequest(
+                    "a container has no YAML; read one of its children, or its owner with depth=all");
+        }
 
         Supplier<Reply> content = () -> page == null
-                ? node(call, state.get(path, depth))
+                ? node(call, state.get(path, depth), isYaml)
                 : list(call, state, place.path(), depth, page, isTagged);
         if (isContainer != place.isContainer()) {
             return content.get(); // which the service refuses, also for an absent node
@@ -94,16 +103,36 @@ public final class TreeResource {
 
     /** Answers with one value of a node, and with the tag of the node's own fields. */
     private static Reply value(Call call, TreeState state, String path, FieldPath field) {
+        boolean isYaml = isYaml(call);
         call.parameters().refuseOthers();
         NestedValue value = state.get(path, field);
         String tag = state.tag(path, 0).toString();
         Reply reply = Preconditions.isKnown(call, tag)
                 ? Reply.empty(304)
-                : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n");
+                : isYaml
+                        ? yaml(out -> out.value(value.element()))
+                        : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n");
         return reply.tagged(tag).showing(state.commit());
     }
 
-    private static Reply node(Call call, Message node) {
+    private static boolean isYaml(Call call) {
+        return switch (Objects.requireNonNullElse(call.parameters().text("format"), "json")) {
+            case "json" -> false;
+            case "yaml" -> true;
+            default -> throw HttpFault.badRequest("the format is json or yaml");
+        };
+    }
+
+    private static Reply yaml(Consumer<JsonSink> content) {
+        YamlWriter out = new YamlWriter();
+        content.accept(out);
+        return Reply.text(Reply.YAML, out + "\n");
+    }
+
+    private static Reply node(Call call, Message node, boolean isYaml) {
+        if (isYaml) {
+            return yaml(out -> call.tree().codec().write(node, false, out));
+        }
         return ValueForm.of(call.request()).isBinary()
                 ? Reply.json(out -> call.json().node(out, node))
                 : Reply.text(Reply.JSON, call.tree().codec().pretty(node) + "\n");
@@ -141,7 +170,7 @@ public final class TreeResource {
         String path = path(call);
         FieldPath field = field(call);
         if (field != null) {
-            return writeValue(call, path, field, JsonBody.read(call, Reply.JSON, Map.of()));
+            return writeValue(call, path, field, JsonBody.value(call));
         }
         int depth = call.parameters().depth();
         if (depth > 0) {
@@ -160,7 +189,7 @@ public final class TreeResource {
         String path = path(call);
         FieldPath list = field(call);
         if (list != null) {
-            return writeValue(call, path, list.with(new FieldPath.Append()), JsonBody.read(call, Reply.JSON, Map.of()));
+            return writeValue(call, path, list.with(new FieldPath.Append()), JsonBody.value(call));
         }
         return write(call, new Edit.Add(path, message(call, path, true), false), true);
     }
@@ -192,7 +221,7 @@ public final class TreeResource {
                     path,
                     inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
         }
-        return call.tree().codec().read(JsonBody.read(call, Reply.JSON, Map.of()), place.type());
+        return call.tree().codec().read(JsonBody.value(call), place.type());
     }
 
     /**

@@ -8,6 +8,7 @@ import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /** Search for the position in a YAML text of a place such as {@code $.devices[3].vlan}. It does not follow aliases. */
 final class YamlPlace {
@@ -47,7 +48,7 @@ final class YamlPlace {
             } else if (event instanceof NodeEvent && !(open.isEmpty() && YamlDocument.isNull(event))) {
                 int matched = open.isEmpty() ? "$".length() : step(place, open.element(), event);
                 if (matched > longest) {
-                    found = event;
+                    found = open.isEmpty() ? event : shown(open.element(), event);
                     longest = matched;
                 }
                 if (event instanceof CollectionStartEvent) {
@@ -56,6 +57,15 @@ final class YamlPlace {
             }
         }
         return YamlEvents.position(found);
+    }
+
+    /** Returns the event at which an error of a value is shown: its key, if the value begins on a later line. */
+    private static Event shown(Level level, Event value) {
+        return level.key != null && line(level.key) != line(value) ? level.key : value;
+    }
+
+    private static int line(Event event) {
+        return event.getStartMark().map(Mark::getLine).orElse(0);
     }
 
     /** Takes the next element, key or value of a collection, and returns the length of its path. */
