@@ -63,6 +63,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries of the product. -->
+    <!-- The newest one of which a webjar is to be had. -->
+    <version.ace>1.41.0</version.ace>
     <version.cassandra-driver>4.19.4</version.cassandra-driver>
     <version.commons-pool2>2.13.1</version.commons-pool2>
     <version.consul-client>1.12.1</version.consul-client>

@@ -192,7 +192,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>lit-html</id>
+            <id>page-libraries</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>unpack</goal>
@@ -211,6 +211,17 @@
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                   </fileMappers>
                   <outputDirectory>${project.build.outputDirectory}/io/revtree/server/page/lit</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>ace-builds</artifactId>
+                  <version>${version.ace}</version>
+                  <overWrite>true</overWrite>
+                  <includes>**/src-min-noconflict/ace.js,**/src-min-noconflict/mode-yaml.js,**/src-min-noconflict/ext-searchbox.js,**/css/ace.css,**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                  <outputDirectory>${project.build.outputDirectory}/io/revtree/server/page/ace</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -160,3 +160,11 @@ interface Place {
   fields: Field[];
   children: {name: string; container: boolean; count?: number; set?: boolean}[];
 }
+
+/** The members of a problem with the text in a request's body. */
+interface TextError {
+  line: number;
+  column?: number;
+  /** What is wrong there, without the position. */
+  problem: string;
+}

@@ -165,7 +165,22 @@ final class Browser implements AutoCloseable {
 
     /** Replaces the text of a field in the form. */
     void fill(String field, String text) {
-        find("form.fields [name=" + field + "]").sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE, text);
+        String control = "form.fields [name=" + field + "]";
+        if (!find(control).isDisplayed()) {
+            find("[data-offers=" + find(control).getDomAttribute("id") + "]").click();
+        }
+        type(control + ":not(yaml-editor), " + control + " textarea", text);
+    }
+
+    /** Replaces the text of a control. That of a YAML editor is its text area. */
+    void type(String selector, String text) {
+        Object unused = driver.executeScript("arguments[0].focus()", find(selector));
+        new Actions(driver)
+                .keyDown(Keys.CONTROL)
+                .sendKeys("a")
+                .keyUp(Keys.CONTROL)
+                .sendKeys(Keys.DELETE, text)
+                .perform();
     }
 
     /** Submits the form, and returns the dialog with its change. */

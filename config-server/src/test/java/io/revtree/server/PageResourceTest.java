@@ -37,7 +37,12 @@ class PageResourceTest {
 
         assertThat(links.map(
                         link -> URI.create(PROXY + path).resolve(link.group(1)).toString()))
-                .containsExactly(PROXY + "/page/icon.svg", PROXY + "/page/page.css", PROXY + "/page/page.js");
+                .containsExactly(
+                        PROXY + "/page/icon.svg",
+                        PROXY + "/page/page.css",
+                        PROXY + "/page/values.css",
+                        PROXY + "/page/editor.css",
+                        PROXY + "/page/page.js");
     }
 
     @Test

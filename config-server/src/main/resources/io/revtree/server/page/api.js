@@ -27,6 +27,8 @@ export class Problem extends Error {
     super(detail);
     this.status = status;
     this.field = field;
+    /** @type {TextError | null} */
+    this.inText = null;
   }
 
   /** Returns whether the server or its store is unavailable, so that the same request can succeed later. */
@@ -82,16 +84,35 @@ async function exchange(url, request) {
  * Sends a request, and returns the JSON of the response.
  * @param {string} method
  * @param {string} url the URL from /v1/ on
- * @param {{body?: unknown, conditions?: Record<string, string>}} content
+ * @param {{body?: unknown, yaml?: string, conditions?: Record<string, string>}} content
  * @returns {Promise<any>}
  */
-export async function send(method, url, {body, conditions} = {}) {
+export async function send(method, url, {body, yaml, conditions} = {}) {
   const headers = new Headers({'Revtree-Page': '1', ...conditions});
   if (body !== undefined) headers.set('Content-Type', 'application/json');
-  const {response, text} = await exchange(url, {method, headers, body: body === undefined ? undefined : toJson(body)});
+  if (yaml !== undefined) headers.set('Content-Type', 'application/yaml');
+  return jsonOf(await exchange(url, {method, headers, body: body === undefined ? yaml : toJson(body)}));
+}
+
+/**
+ * Returns the JSON of a response, or throws its problem.
+ * @param {{response: Response, text: string}} exchanged
+ */
+function jsonOf({response, text}) {
   const json = response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text) : {};
-  if (!response.ok) throw refusal(response.status, json.detail);
-  return json;
+  if (response.ok) return json;
+  throw Object.assign(refusal(response.status, json.detail), {inText: json.line ? json : null});
+}
+
+/**
+ * Returns a response that is not JSON.
+ * @param {string} url
+ * @param {Query} parameters
+ */
+export async function getText(url, parameters) {
+  const exchanged = await exchange(withQuery(url, parameters), {});
+  jsonOf(exchanged);
+  return exchanged.text;
 }
 
 /**

@@ -38,7 +38,7 @@ export async function container(page, url, seen) {
         <a class="button" href=${places.link('/log', {path, at})}>History</a>
       </div>
     </div>
-    ${past(page, seen)} ${isAdding ? form(page, addable, {}, places.href(path), add) : nothing}
+    ${past(page, seen)} ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
     ${count ? await rows(page, url, seen, count) : isAdding ? nothing : empty(page, seen)}`;
 }
 

@@ -1,17 +1,13 @@
 // Input of forms that is not committed. The user is asked before leaving it, and the way back restores it.
-import {controls, isChanged} from './form.js';
+import {controls, hasInput, isChanged, unhide} from './controls.js';
+import {reopening} from './value-editor.js';
 
 /**
  * The forms that were left with input, by the entries of the browser's history. Each keeps its view: the input is a change
- * of the state in which the form was opened.
- * @type {Map<number, {view: View, texts: string[]}>}
+ * of the state in which the form was opened. The editor of one value is not part of its view, and is opened again.
+ * @type {Map<number, {view: View, texts: string[], reopen: (() => void) | null}>}
  */
 const drafts = new Map();
-
-const hasInput = () => controls().some(isChanged);
-
-/** Returns whether the user wants to leave the view that is shown. */
-export const mayLeave = () => !hasInput() || confirm('Leave this form? Its changes are not saved.');
 
 /**
  * Keeps the input of the form that is shown, if it has any.
@@ -19,7 +15,7 @@ export const mayLeave = () => !hasInput() || confirm('Leave this form? Its chang
  * @param {View} view
  */
 export function keep(entry, view) {
-  if (hasInput()) drafts.set(entry, {view, texts: controls().map((control) => control.value)});
+  if (hasInput()) drafts.set(entry, {view, texts: controls().map((control) => control.value), reopen: reopening()});
 }
 
 /**
@@ -33,12 +29,14 @@ export const viewOf = (entry) => drafts.get(entry)?.view;
  * @param {number} entry
  */
 export function restore(entry) {
-  const texts = drafts.get(entry)?.texts;
-  if (texts)
-    controls().forEach((control, i) => {
-      control.value = texts[i];
-    });
+  const draft = drafts.get(entry);
+  if (!draft) return;
   drafts.delete(entry);
+  draft.reopen?.();
+  controls().forEach((control, i) => {
+    control.value = draft.texts[i];
+    if (isChanged(control)) unhide(control);
+  });
 }
 
 addEventListener('beforeunload', (event) => {

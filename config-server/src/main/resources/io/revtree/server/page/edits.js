@@ -2,7 +2,7 @@
 // the server merges it with the commits since. The suggested messages have no values, which may be secrets.
 import {withQuery} from './api.js';
 import {baseOf} from './bases.js';
-import {showViolations} from './form.js';
+import {showViolations} from './controls.js';
 import * as places from './places.js';
 import {follow} from './positions.js';
 
@@ -34,7 +34,10 @@ async function preview(page, seen, edit, texts) {
       const target = await targetOf(seen, edit, newest);
       path = target.path;
       const value = edit.changed && {...(target.values ?? edit.values), ...edit.changed};
-      return {url: '/v1/commits', body: {base: target.base, edits: [{op: edit.op, path, value}]}};
+      return {
+        url: '/v1/commits',
+        body: {base: target.base, edits: [{op: edit.op, path, value, needs_key: edit.op === 'add' || undefined}]},
+      };
     },
     refused({changes, violations}) {
       const node = edit.op === 'add' ? addedPath(path, changes) : path;

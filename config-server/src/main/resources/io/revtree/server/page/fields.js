@@ -7,6 +7,7 @@ import {isNested, stepsIn} from './outline.js';
 import {Pair} from './pairs.js';
 import {pointerOf} from './pointers.js';
 import {putBackButton, putBackFrom} from './put-back.js';
+import {editButton} from './value-editor.js';
 import {commitLink, differing, shown, text} from './values.js';
 import {valueLines} from './yaml-lines.js';
 
@@ -52,6 +53,12 @@ function putBackField(page, seen, node, field) {
   const run = () => edits.putBack(page, seen, now, field, earlier);
   return putBackButton(page, [name], run, old && old.length < 11 ? `Put back to ${old}` : undefined);
 }
+
+/** @type {(page: Page, seen: Seen, node: ShownNode, field: Field, steps: Step[]) => unknown} */
+const edit = (page, seen, node, field, steps) =>
+  !seen.at && isWritable(page, node, field) && node.values[field.name] !== undefined
+    ? editButton({page, seen, values: node.values, steps})
+    : nothing;
 
 /**
  * Shows the value that a field of an earlier state has now, if that is another.
@@ -114,7 +121,7 @@ function annotations(page, seen, node, field) {
       style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${fresh.has(pointerOf(steps)) ? 'flash' : ''}`,
       note: isTop ? valueNow(node, name) : nothing,
       side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>
-        <div class="do">${putBack}</div>`,
+        <div class="do">${putBack} ${edit(page, seen, node, field, steps)}</div>`,
     };
   };
 }
@@ -156,7 +163,7 @@ export function fields(page, seen, node) {
         <div class="slot"></div>
       </td>
       <td class="who">${origin ? setBy(origin) : nothing}</td>
-      <td class="do">${putBackField(page, seen, node, field)}</td>
+      <td class="do">${putBackField(page, seen, node, field)} ${edit(page, seen, node, field, [name])}</td>
     </tr>`;
   };
   return html`<div class="panel">

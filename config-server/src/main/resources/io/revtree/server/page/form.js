@@ -1,44 +1,66 @@
-// Forms for the fields of a node, by their types.
-import {html, nothing, render} from './lit/lit-html.js';
-import {asProblem, Problem} from './api.js';
-import {element, elements, report, submitted} from './dom.js';
-import {toJson, TypedJson} from './json.js';
-import {atField} from './violations.js';
+// The form of a node: a control for each field, or one editor for all of them as YAML.
+import {html, nothing} from './lit/lit-html.js';
+import {loadAce} from './ace.js';
+import {asProblem} from './api.js';
+import {
+  controls,
+  input,
+  isChanged,
+  isNested,
+  reveal,
+  showAt,
+  showProblem,
+  showViolations,
+  submitByKeys,
+  valueIn,
+} from './controls.js';
+import {submitted} from './dom.js';
+import {toJson} from './json.js';
+import * as places from './places.js';
+import {differing} from './values.js';
+import {yamlEditor, yamlOf} from './yaml-editor.js';
 
-/** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} Control */
+/** @typedef {import('./controls.js').Control} Control */
 
-/** @param {Field} field */
-const typeOf = (field) => field.wraps ?? field.type;
+/** Up to this number, the fields that are neither set nor nested all have a row from the start. */
+const UNSET_MAX = 12;
 
-/** @param {Field} field */
-const isJson = (field) => field.repeated || ['map', 'message'].includes(typeOf(field));
-
-/** Returns the controls of the form that is shown, in the order of its fields. */
-export const controls = () => /** @type {Control[]} */ (elements('form.fields [data-given]'));
+/** The least height of the editor for a whole node. */
+const NODE_LINES = 12;
 
 /**
- * Returns whether the user has changed the text of a control. A browser changes line breaks by itself.
- * @param {Control} control
+ * The middle of a form.
+ * @typedef {object} Body
+ * @property {unknown} content
+ * @property {() => Promise<Values>} changed returns the fields that the user has changed; undefined clears a field
  */
-export const isChanged = (control) => control.value !== control.dataset.given?.replace(/\r\n?/g, '\n');
 
 /**
- * Shows a form with fields and their values.
+ * Returns the form for a node, or for a new child of a container.
  * @param {Page} page
- * @param {Field[]} fields
- * @param {Values} values
- * @param {string} back the URL that Cancel leads to
- * @param {(changed: Values) => Promise<string | null>} submit gets the fields that the user has changed, and returns the URL
- *     to go on with, or null to stay in the form
+ * @param {URL} url has the parameter `edit` or `add`, whose value `yaml` chooses the editor for the whole node
+ * @param {Seen} seen
+ * @param {object} node
+ * @param {Field[]} node.fields
+ * @param {Values} node.values
+ * @param {(changed: Values) => Promise<string | null>} node.submit gets the fields that the user has changed, and returns
+ *     the URL to go on with, or null to stay in the form
  */
-export function form(page, fields, values, back, submit) {
+export async function form(page, url, seen, {fields, values, submit}) {
+  const {path, container} = seen.place;
+  const parameter = container ? 'add' : 'edit';
+  const isYaml = url.searchParams.get(parameter) === 'yaml';
+  const [body] = await Promise.all([
+    isYaml ? wholeNode(seen, values) : rows(seen, fields, values),
+    isYaml || fields.some(isNested) ? loadAce() : null,
+  ]);
   /** @param {Event} event */
   const send = async (event) => {
     const shown = submitted(event);
     showProblem(shown, null);
     showViolations([]);
     try {
-      const next = await submit(changedValues(fields));
+      const next = await submit(await body.changed());
       if (next) await page.go(next, {discards: true});
     } catch (problem) {
       showProblem(shown, asProblem(problem));
@@ -48,92 +70,111 @@ export function form(page, fields, values, back, submit) {
   const edited = ({target, currentTarget}) => {
     showProblem(currentTarget, null);
     showAt(target, []);
-    emptyRivals(fields, target);
+    if (!isYaml) emptyRivals(fields, target);
   };
-  return html`<form class="fields panel" @submit=${send} @input=${edited}>
-    <table class="fields">
-      <tbody>
-        ${fields.map(
-          (field, i) =>
-            html`<tr>
-              <th scope="row">
-                <label for="field-${i}">${field.name}</label>${field.key ? html` <small>key</small>` : nothing}
-              </th>
-              <td>
-                ${input(field, values[field.name], `field-${i}`)}
-                <div id="field-${i}-violations"></div>
-              </td>
-            </tr>`,
-        )}
-      </tbody>
-    </table>
+  /** @type {(text: string, value: string, isShown: boolean) => unknown} */
+  const tab = (text, value, isShown) =>
+    html`<a href=${places.href(path, '', {[parameter]: value})} aria-current=${isShown ? 'page' : nothing}>${text}</a>`;
+  return html`<form class="fields panel" @submit=${send} @input=${edited} @keydown=${submitByKeys}>
+    <nav class="modes" aria-label="Kind of editor">${tab('Fields', '1', !isYaml)} ${tab('YAML', 'yaml', isYaml)}</nav>
+    ${body.content}
     <p class="pager">
       <button class="main">See the change</button>
-      <button type="button" @click=${() => page.go(back, {discards: true})}>Cancel</button>
+      <button type="button" @click=${() => page.go(places.href(path), {discards: true})}>Cancel</button>
       <output id="field-problem" role="alert"></output>
     </p>
   </form>`;
 }
 
 /**
- * Marks a control as invalid by the id of the element that says why; null removes the mark.
- * @param {Control} control
- * @param {string | null} reason
+ * @param {Seen} seen
+ * @param {Values} values
+ * @returns {Promise<Body>}
  */
-function mark(control, reason) {
-  if (reason) {
-    control.setAttribute('aria-invalid', 'true');
-    control.setAttribute('aria-describedby', reason);
-  } else {
-    control.removeAttribute('aria-invalid');
-    control.removeAttribute('aria-describedby');
-  }
+async function wholeNode(seen, values) {
+  const place = {seen, field: ''};
+  const given = Object.keys(values).length ? await yamlOf(place) : '';
+  const placeholder = seen.place.fields
+    .filter((field, i) => field.key || i === 0)
+    .map(({name, example}) => `${name}: ${toJson(example)}`)
+    .join('\n');
+  return {
+    content: html`<div class="whole">
+      ${yamlEditor(place, {id: 'node', name: '', label: 'The node', given, placeholder, lines: NODE_LINES})}
+      <div id="node-violations"></div>
+    </div>`,
+    async changed() {
+      const [editor] = /** @type {import('./yaml-editor.js').YamlEditor[]} */ (controls());
+      const typed = (await editor.read()) ?? {};
+      return Object.fromEntries(differing(values, typed).map((name) => [name, typed[name]]));
+    },
+  };
 }
 
 /**
- * Gives a control the focus, in the middle of the window. At its lower edge, the form's buttons would cover it.
- * @param {HTMLElement | null} control
+ * @param {Seen} seen
+ * @param {Field[]} fields
+ * @param {Values} values
+ * @returns {Promise<Body>}
  */
-function reveal(control) {
-  control?.focus({preventScroll: true});
-  control?.scrollIntoView({block: 'center'});
+async function rows(seen, fields, values) {
+  const unset = fields.filter(({name, key}) => values[name] === undefined && !key);
+  const offered = unset.filter((field) => !isNested(field)).length > UNSET_MAX ? unset : unset.filter(isNested);
+  /** @type {(field: Field, id: string) => Promise<unknown>} */
+  const control = async (field, id) => {
+    const {name, example} = field;
+    if (!isNested(field)) return input(field, values[name], id);
+    const place = {seen, field: name};
+    const given = values[name] === undefined ? '' : await yamlOf(place);
+    return yamlEditor(place, {id, name, label: name, given, placeholder: toJson(example).replaceAll('":', '": ')});
+  };
+  /** @type {(field: Field, i: number) => Promise<unknown>} */
+  const row = async (field, i) =>
+    html`<tr class=${isNested(field) ? 'tall' : nothing} ?hidden=${offered.includes(field)}>
+      <th scope="row">
+        <label for="field-${i}" @click=${() => controls()[i].focus()}>${field.name}</label
+        >${field.key ? html` <small>key</small>` : nothing}
+      </th>
+      <td>
+        ${await control(field, `field-${i}`)}
+        <div id="field-${i}-violations"></div>
+      </td>
+    </tr>`;
+  return {
+    content: html`<table class="fields">
+        <tbody>
+          ${await Promise.all(fields.map(row))}
+        </tbody>
+      </table>
+      ${offered.length ? offers(fields, offered, seen.place.container) : nothing}`,
+    async changed() {
+      const read = controls().map(async (one, i) =>
+        isChanged(one) ? [[fields[i].name, await valueIn(fields[i], one)]] : [],
+      );
+      return Object.fromEntries((await Promise.all(read)).flat());
+    },
+  };
 }
 
 /**
- * Shows a problem and marks its field; null clears both.
- * @param {HTMLFormElement} shown
- * @param {Problem | null} problem
+ * Shows a button for each field that has no row yet.
+ * @param {Field[]} fields
+ * @param {Field[]} offered
+ * @param {boolean} isNew whether the node is new, so that the user needs more fields in any case
  */
-function showProblem(shown, problem) {
-  report(shown, problem?.message ?? '');
-  for (const control of controls()) {
-    if (control.name === problem?.field) {
-      mark(control, 'field-problem');
-      reveal(control);
-    } else if (control.getAttribute('aria-describedby') === 'field-problem') {
-      mark(control, null);
-    }
-  }
-}
-
-/**
- * Shows the violations of a node at the fields of its form, if one is shown. Each stays until its field is edited.
- * @param {Violation[]} violations
- */
-export function showViolations(violations) {
-  for (const control of controls()) showAt(control, violations);
-  reveal(element('form.fields [aria-invalid]'));
-}
-
-/**
- * @param {Control} control
- * @param {Violation[]} violations
- */
-function showAt(control, violations) {
-  const below = /** @type {HTMLElement} */ (element(`#${control.id}-violations`));
-  const content = atField(violations, control.name);
-  render(content, below);
-  mark(control, content === nothing ? null : below.id);
+function offers(fields, offered, isNew) {
+  /** @param {Field} field */
+  const button = (field) => {
+    const i = fields.indexOf(field);
+    return html`<button type="button" class="small" data-offers="field-${i}" @click=${() => reveal(controls()[i])}>
+      ${field.name}
+    </button>`;
+  };
+  const sorted = offered.toSorted((one, other) => one.name.localeCompare(other.name));
+  return html`<details class="offers" ?open=${isNew || offered.length <= UNSET_MAX}>
+    <summary>Set another field</summary>
+    <p>${sorted.map(button)}</p>
+  </details>`;
 }
 
 /**
@@ -150,111 +191,4 @@ function emptyRivals(fields, edited) {
     .forEach((control) => {
       control.value = '';
     });
-}
-
-/**
- * @param {Field} field
- * @param {unknown} value
- * @param {string} id
- */
-function input(field, value, id) {
-  const type = typeOf(field);
-  const given = value === undefined ? '' : typeof value === 'string' && !isJson(field) ? value : toJson(value, '\n');
-  if (isJson(field)) {
-    return html`<textarea
-      id=${id}
-      name=${field.name}
-      data-given=${given}
-      spellcheck="false"
-      placeholder=${toJson(field.example)}
-      .value=${given}
-    ></textarea>`;
-  }
-  if (type === 'enum' || type === 'bool') {
-    const known = field.values ?? ['false', 'true'];
-    const options = given && !known.includes(given) ? [...known, given] : known;
-    return html`<select id=${id} name=${field.name} data-given=${given} ?required=${field.key}>
-      <option value="">not set</option>
-      ${options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}
-    </select>`;
-  }
-  if (type === 'text' && !field.key) {
-    return html`<textarea
-      id=${id}
-      name=${field.name}
-      data-given=${given}
-      class="line"
-      rows="1"
-      .value=${given}
-      dir="auto"
-      autocomplete="off"
-      @keydown=${submitLine}
-    ></textarea>`;
-  }
-  return html`<input
-    id=${id}
-    name=${field.name}
-    data-given=${given}
-    .value=${given}
-    ?required=${field.key}
-    dir="auto"
-    autocomplete="off"
-    inputmode=${type === 'number' ? 'decimal' : nothing}
-    placeholder=${type === 'time' ? field.example : type === 'bytes' ? 'Base64' : nothing}
-  />`;
-}
-
-/**
- * Lets Enter finish the form, as in other fields, while a text has one line. Shift and Enter begin a second one.
- * @param {KeyboardEvent & {target: Control}} event
- */
-function submitLine(event) {
-  if (event.key !== 'Enter' || event.shiftKey || event.isComposing || event.target.value.includes('\n')) return;
-  event.preventDefault();
-  element('form.fields .main')?.click();
-}
-
-/**
- * Returns the fields that the user has changed, as JSON for the server. A field that was emptied is undefined.
- * @param {Field[]} fields
- * @returns {Values}
- */
-const changedValues = (fields) =>
-  Object.fromEntries(
-    controls().flatMap((control, i) =>
-      isChanged(control) ? [[fields[i].name, parsed(fields[i], textOf(control))]] : [],
-    ),
-  );
-
-/**
- * Returns the text of a control with the line ends that it was given, all of which a browser turns into LF. A new or changed
- * line ends like the line before it.
- * @param {Control} control
- */
-function textOf(control) {
-  const given = [...(control.dataset.given ?? '').matchAll(/([^\r\n]*)(\r\n?|\n|$)/g)].filter(([, , end]) => end);
-  let end = given[0]?.[2] ?? '\n';
-  return control.value
-    .split('\n')
-    .map((line, i, lines) => {
-      if (i === lines.length - 1) return line;
-      const same = given.findIndex((one) => one[1] === line);
-      if (same >= 0) [[, , end]] = given.splice(same, 1);
-      return line + end;
-    })
-    .join('');
-}
-
-/**
- * Returns the value for a text. A number stays a text, which the server reads with all its digits.
- * @param {Field} field
- * @param {string} text
- */
-function parsed(field, text) {
-  if (!isJson(field)) return text === '' ? undefined : typeOf(field) === 'bool' ? text === 'true' : text;
-  try {
-    return text.trim() ? new TypedJson(text) : undefined;
-  } catch (fault) {
-    throw new Problem(400, `${field.name}: ${/** @type {Error} */ (fault).message}`, field.name);
-  }
 }

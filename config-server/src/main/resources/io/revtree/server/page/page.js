@@ -5,10 +5,10 @@ import * as drafts from './drafts.js';
 import * as places from './places.js';
 import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
 import {compareView} from './compare.js';
+import {controls, mayLeave} from './controls.js';
 import {element, elements, entered, submitted} from './dom.js';
 import {failure, unknownView} from './failures.js';
 import {findView} from './find.js';
-import {controls} from './form.js';
 import {commitView, logView} from './history.js';
 import {listenToKeys, showKeys} from './keys.js';
 import {live} from './live.js';
@@ -67,7 +67,7 @@ const page = {
   canWrite: () => page.caller.role !== 'read',
   async go(url, {discards = false} = {}) {
     if ((new URL(url, location.href).searchParams.get('branch') ?? '') !== BRANCH) return location.assign(url);
-    if (!discards && !shown?.isLeft && !drafts.mayLeave()) return;
+    if (!discards && !shown?.isLeft && !mayLeave()) return;
     leave(discards);
     entry = Math.max(entry + 1, Date.now());
     history.pushState({entry}, '', url);
@@ -98,7 +98,7 @@ function tell(text) {
 const updates = live(
   () => {
     if (isLoading) return false; // a place that is slow to load would never appear
-    if (!element('form.fields')) page.again();
+    if (!controls().length) page.again();
     return true;
   },
   () => draw(),
@@ -268,7 +268,7 @@ function frame(url, content) {
 }
 
 async function logOut() {
-  if (!drafts.mayLeave()) return;
+  if (!mayLeave()) return;
   try {
     await send('DELETE', '/v1/login');
   } catch (problem) {
@@ -321,7 +321,7 @@ function leave(discards) {
 function arrive(url, scroll) {
   /** @type {HTMLInputElement} */ (element('.top input')).value = url.searchParams.get('text') ?? '';
   const back = elements('main .item').find((item) => item instanceof HTMLAnchorElement && item.pathname === cameFrom);
-  (controls()[0] ?? back ?? element('main h1'))?.focus({preventScroll: true});
+  (controls().find((control) => control.offsetParent) ?? back ?? element('main h1'))?.focus({preventScroll: true});
   scrollTo(0, scroll);
 }
 

@@ -104,7 +104,7 @@ async function node(page, url, seen, isUpdate) {
     ${past(page, seen, !now)}
     ${
       isEdited
-        ? form(page, editable, values, places.href(path), save)
+        ? await form(page, url, seen, {fields: editable, values, submit: save})
         : fields(page, seen, {values, now: isShifted ? null : now, origins, previous})
     }
     ${children(seen)}

@@ -34,12 +34,12 @@ function list(violations, placeOf) {
 }
 
 /**
- * Shows the violations of one field.
+ * Shows the violations of one field; for the empty name, all of them.
  * @type {(violations: Violation[], name: string) => unknown}
  */
 export const atField = (violations, name) =>
   list(
-    violations.filter((one) => isAt(one, name)),
+    violations.filter((one) => !name || isAt(one, name)),
     ({field = ''}) => (field === name ? '' : field),
   );
 
