@@ -67,7 +67,7 @@ interface Conflict {
   base?: Values;
   ours?: Values;
   theirs?: Values;
-  values?: Partial<Record<Side | 'base', FieldValue>>;
+  values: Partial<Record<Side | 'base', FieldValue>>;
 }
 
 /** An objection of a check. */

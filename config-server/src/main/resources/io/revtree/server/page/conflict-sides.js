@@ -30,7 +30,16 @@ const CHANGES = 20;
 export const idOf = ({path, field = ''}) => JSON.stringify([path, field]);
 
 /**
- * Returns whether a conflict is about children of its node. It has only the node's own fields.
+ * Returns conflicts that each have their nodes. An answer repeats a node for only the first of its conflicts.
+ * @param {Conflict[]} conflicts
+ */
+export function withNodes(conflicts) {
+  const firsts = new Map(conflicts.toReversed().map(({path, base, ours, theirs}) => [path, {base, ours, theirs}]));
+  return conflicts.map((conflict) => ({...firsts.get(conflict.path), ...conflict}));
+}
+
+/**
+ * Returns whether a conflict is about children of its node, in a way that its values do not show.
  * @param {Conflict} conflict
  */
 export function isAboutChildren(conflict) {
@@ -47,7 +56,7 @@ export function valueOn(conflict, side) {
   const {field, oneof, values} = conflict;
   const node = conflict[side];
   if (!field) return node;
-  if (!oneof) return values ? values[side]?.value : field.split('.').reduce(member, node);
+  if (!oneof) return values[side]?.value;
   const name = oneof.find((one) => member(node, one) !== undefined);
   return name && {[name]: node?.[name]};
 }
@@ -77,7 +86,7 @@ function historiesOf({url, body}, head) {
  * @param {Step[]} steps
  */
 function pointerIn({field, oneof, values}, side, steps) {
-  const {pointer = '', count} = (field && !oneof && values?.[side]) || {};
+  const {pointer = '', count} = (field && !oneof && values[side]) || {};
   if (count === undefined || !steps.length) return steps.reduce(below, pointer);
   const slash = pointer.lastIndexOf('/');
   const index = Number(pointer.slice(slash + 1)) + Number(steps[0]);

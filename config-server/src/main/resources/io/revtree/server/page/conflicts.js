@@ -45,7 +45,7 @@ export function choices({conflicts, lists, stories}, names, chosen, choose) {
   };
   /** @param {Conflict} conflict */
   const card = (conflict) =>
-    html`<li class="conflict">
+    html`<li class="conflict ${isRun(conflict) ? 'run' : ''}">
       <div role="radiogroup" aria-label="${conflict.path} ${conflict.field}">
         <div class="place"><bdi>${conflict.path}</bdi> ${fieldName(conflict)}</div>
         ${base(conflict)}
@@ -79,15 +79,23 @@ const author = (commit) =>
  * @param {Conflict} conflict
  */
 function fieldName(conflict) {
-  const {field, oneof, values = {}} = conflict;
+  const {field, oneof, values} = conflict;
   if (!field) return nothing;
-  const side = /** @type {const} */ (['base', 'ours', 'theirs']).find((one) => values[one]);
-  const steps = side ? stepsOf(values[side]?.pointer ?? '', conflict[side]) : [];
+  const side = /** @type {const} */ (['base', 'ours', 'theirs']).find((one) => values[one]) ?? 'base';
+  const steps = stepsOf(values[side]?.pointer ?? '', conflict[side]);
+  const isInNode = steps.length > 0 && valueAt(conflict[side], steps) !== undefined;
+  const isInsertion = isRun(conflict) && !values.base;
   const element = steps.slice(0, steps.findLastIndex((step) => typeof step === 'number') + 1);
-  const name = side && element.length && values[side]?.count !== 0 ? nameOf(valueAt(conflict[side], element)) : '';
-  return html`<b class="field" title=${field}>${oneof?.join(' or ') ?? (steps.length ? shortLabel(steps) : field)}</b>
+  const name = isInNode && element.length && !isInsertion ? nameOf(valueAt(conflict[side], element)) : '';
+  return html`<b class="field" title=${field}>${oneof?.join(' or ') ?? (isInNode ? shortLabel(steps) : field)}</b>
     ${name ? html`<bdi class="about">${name}</bdi>` : nothing}`;
 }
+
+/**
+ * Returns whether a conflict is about some elements of a list.
+ * @param {Conflict} conflict
+ */
+const isRun = ({values}) => Object.values(values).some(({count}) => count);
 
 /**
  * Shows the value that both sides began with.
@@ -101,7 +109,7 @@ function base(conflict) {
       <summary>Before both changes</summary>
       ${yaml(value, LINES)}
     </details>`;
-  const none = !conflict.field ? 'did not exist' : Array.isArray(value) ? 'nothing here' : '';
+  const none = !conflict.field ? 'did not exist' : isRun(conflict) ? 'no element here' : '';
   return html`<p class="base">Before both changes: ${none || shown(value)}</p>`;
 }
 
@@ -122,11 +130,11 @@ function offer(conflict, side, story, lists) {
     if (side === 'ours') return 'The entries stay as they are.';
     return list ? difference(pairOf(list), {lines: LINES}) : 'The entries are replaced.';
   }
-  const isRun = conflict.values?.[side]?.count !== undefined;
-  if (isNested(before) && (value === undefined || (isRun && !value.length)))
+  if (isNested(before) && value === undefined)
     return html`<span class="gone">${conflict.field ? 'Removed' : 'Removed, with everything inside'}</span>`;
   if (story?.changes?.changes.some(({path}) => path !== conflict.path))
     return changes(story.changes.changes, story.changes.change_count, {isLinked: false});
+  if (isRun(conflict) && !value) return html`<span class="unset">no element here</span>`;
   if (!isNested(value)) return shown(value, valueOn(conflict, other));
   const pair = Pair.of(before, value);
   if (pair.isEqual) return conflict.field ? 'Stays as it was.' : 'Stays, with changes inside.';

@@ -1,7 +1,7 @@
 // The requests of a pending change: its dry runs, and its commit.
 import {asProblem, newest, Problem, send, withQuery} from './api.js';
 import {explained} from './bases.js';
-import {idOf, isAboutChildren, storiesOf} from './conflict-sides.js';
+import {idOf, isAboutChildren, storiesOf, withNodes} from './conflict-sides.js';
 
 /** @import {Stories} from './conflict-sides.js' */
 
@@ -73,7 +73,7 @@ async function dryRuns(change, input, tries = TRIES) {
   const {message, chosen} = input;
   const request = await requestOf(change, message);
   const open = await post(request, {dry_run: 'true'});
-  const {conflicts} = open;
+  const conflicts = withNodes(open.conflicts);
   if (!conflicts.length) return {conflicts, lists: [], stories: new Map(), result: open};
   const [lists, stories] = await Promise.all([
     listsOf(request, conflicts),
