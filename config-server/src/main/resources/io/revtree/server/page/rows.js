@@ -77,7 +77,8 @@ export async function rows(page, url, seen, count) {
   /** @param {ChildItem} item */
   const titleOf = (item) => (hasKeys ? places.name(item.key) : labelOf(item.value));
   if (items.length && !defaults.get(path)?.length) defaults.set(path, defaultColumns(place, items, titleOf));
-  const columns = listing.column.length ? listing.column : (defaults.get(path) ?? []);
+  const chosen = listing.column.length ? listing.column : (defaults.get(path) ?? []);
+  const columns = [...new Set(isSorted ? [...chosen, sort.replace(/^-/, '')] : chosen)];
 
   /** @param {Event} event */
   const find = (event) => page.go(href({key: entered(submitted(event), 'key')}));
