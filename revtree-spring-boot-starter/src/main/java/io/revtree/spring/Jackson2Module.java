@@ -19,6 +19,8 @@ import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConflictValues;
+import io.revtree.FieldPath;
+import io.revtree.FieldValue;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import java.io.IOException;
@@ -36,6 +38,8 @@ final class Jackson2Module extends SimpleModule {
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
         addSerializer(ConflictValues.class, new ConflictValuesSerializer());
+        addSerializer(FieldValue.class, new FieldValueSerializer());
+        addSerializer(FieldPath.class, ToStringSerializer.instance);
         addSerializer(ChangeId.class, ToStringSerializer.instance);
         addSerializer(CommitId.class, ToStringSerializer.instance);
         addSerializer(RevisionId.class, ToStringSerializer.instance);
@@ -67,6 +71,19 @@ final class Jackson2Module extends SimpleModule {
         public void serialize(ConflictValues values, JsonGenerator generator, SerializerProvider provider)
                 throws IOException {
             provider.defaultSerializeValue(MessageJson.sides(values), generator);
+        }
+    }
+
+    private static final class FieldValueSerializer extends StdSerializer<FieldValue> {
+
+        FieldValueSerializer() {
+            super(FieldValue.class);
+        }
+
+        @Override
+        public void serialize(FieldValue value, JsonGenerator generator, SerializerProvider provider)
+                throws IOException {
+            provider.defaultSerializeValue(MessageJson.members(value), generator);
         }
     }
 

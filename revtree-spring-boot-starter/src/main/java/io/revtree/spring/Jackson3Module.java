@@ -5,6 +5,8 @@ import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConflictValues;
+import io.revtree.FieldPath;
+import io.revtree.FieldValue;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,8 @@ final class Jackson3Module extends SimpleModule {
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
         addSerializer(ConflictValues.class, new ConflictValuesSerializer());
+        addSerializer(FieldValue.class, new FieldValueSerializer());
+        addSerializer(FieldPath.class, ToStringSerializer.instance);
         addSerializer(ChangeId.class, ToStringSerializer.instance);
         addSerializer(CommitId.class, ToStringSerializer.instance);
         addSerializer(RevisionId.class, ToStringSerializer.instance);
@@ -71,6 +75,18 @@ final class Jackson3Module extends SimpleModule {
         @Override
         public void serialize(ConflictValues values, JsonGenerator generator, SerializationContext provider) {
             provider.writeValue(generator, MessageJson.sides(values));
+        }
+    }
+
+    private static final class FieldValueSerializer extends StdSerializer<FieldValue> {
+
+        FieldValueSerializer() {
+            super(FieldValue.class);
+        }
+
+        @Override
+        public void serialize(FieldValue value, JsonGenerator generator, SerializationContext provider) {
+            provider.writeValue(generator, MessageJson.members(value));
         }
     }
 

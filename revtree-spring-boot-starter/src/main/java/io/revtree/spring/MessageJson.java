@@ -4,9 +4,11 @@ import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.revtree.ConflictValue;
 import io.revtree.ConflictValues;
+import io.revtree.FieldValue;
 import io.revtree.json.JsonCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** JSON of protobuf messages, as the command line of Revtree prints and reads it. Thread-safe. */
@@ -33,6 +35,12 @@ final class MessageJson {
      */
     Message read(String json, Message prototype) {
         return GeneratedMessages.as(prototype, codec.read(json, prototype.getDescriptorForType()));
+    }
+
+    /** Returns the place and the JSON text of a value, without the parts that it repeats. */
+    static Map<String, String> members(FieldValue value) {
+        return new TreeMap<>(
+                Map.of("field", value.path().toString(), "pointer", value.pointer(), "json", value.json()));
     }
 
     /** Returns the values of a conflict by their sides; null where a side has none. */

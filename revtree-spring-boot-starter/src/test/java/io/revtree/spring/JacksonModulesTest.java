@@ -10,6 +10,10 @@ import io.revtree.ConfigRoot;
 import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.ConflictValues;
+import io.revtree.FieldPath;
+import io.revtree.FieldValue;
+import io.revtree.LeafChange;
+import io.revtree.Schema;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
 import io.revtree.examples.access.LogLevel;
@@ -116,6 +120,10 @@ class JacksonModulesTest {
                     .contains("\"path\":\"/adapters/a\"", "\"kind\":\"ADD\"", "\"before\":null", "\"after\":" + TEXT);
             assertThat(mapper.write(new Conflict("/adapters/a", "", null, ADAPTER, null)))
                     .contains("\"ours\":" + TEXT);
+            FieldValue id = Schema.of(ADAPTER).get(ADAPTER, FieldPath.parse("id"));
+            assertThat(mapper.write(new LeafChange("/adapters/a", LeafChange.Kind.ADDED, null, id)))
+                    .contains("\"after\":{\"field\":\"id\",\"json\":", "\"pointer\":\"/id\"}");
+            assertThat(mapper.write(id.path())).isEqualTo("\"id\"");
             ConflictValues values = ConflictValues.of(null, new ConflictValue("id", "/id", 0, "1"), null);
             assertThat(mapper.write(new Conflict("/adapters/a", "id", ADAPTER, ADAPTER, ADAPTER, values)))
                     .contains("\"values\":{\"base\":null,\"ours\":{", "\"pointer\":\"/id\"");
