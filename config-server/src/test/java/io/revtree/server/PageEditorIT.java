@@ -126,11 +126,11 @@ class PageEditorIT {
 
         browser.go("/tree/adapters/whole?edit=yaml");
         browser.find("yaml-editor", "vendor: \"1.10\"");
-        browser.type(EDITOR, "id: whole\nconfig:\n\tretries: 2");
-        network.patch("/v1/tree/adapters/whole", "{\"config\": {\"log_level\": \"ERROR\"}}");
+        browser.type(EDITOR, "id: whole\nvendor: 1.10\nconfig:\n\tretries: 2");
+        network.patch("/v1/tree/adapters/whole", "{\"vendor\": \"Lumen\"}");
         browser.preview();
         browser.commit();
 
-        assertThat(read("whole?depth=0")).isEqualTo("id: whole\nconfig:\n  log_level: ERROR\n  retries: 2\n");
+        assertThat(read("whole?depth=0")).isEqualTo("id: whole\nvendor: Lumen\nconfig:\n  retries: 2\n");
     }
 }

@@ -39,8 +39,8 @@ class PageFormsIT {
                     .isNotEmpty();
             assertThat(browser.find("[name=delay]").getDomAttribute("placeholder"))
                     .isEqualTo("1.5s");
-            assertThat(browser.find("[name=spares]").getDomAttribute("placeholder"))
-                    .isEqualTo("[{\"id\":\"text\"}]");
+            assertThat(browser.find("[name=spares]").getDomAttribute("data-placeholder"))
+                    .isEqualTo("[{\"id\": \"text\"}]");
             browser.fill("id", "a/9 x");
             browser.fill("vendor", "Lumen");
             browser.find("select[name=shielded]").sendKeys("false");
@@ -137,7 +137,8 @@ class PageFormsIT {
 
             browser.fill("spares", "[{\"item\": -1}]");
             browser.find("form.fields button.main").click();
-            browser.find("[role=alert]", "spares[0].item: ");
+            browser.find("[role=alert]", "Correct line 1 of spares first.");
+            browser.find("[name=spares] [role=status]", "-1 is not a whole number");
             browser.find("[name=spares][aria-invalid]");
         }
     }

@@ -22,8 +22,8 @@ import {yamlEditor, yamlOf} from './yaml-editor.js';
 
 /** @typedef {import('./controls.js').Control} Control */
 
-/** Up to this number, the fields that are neither set nor nested all have a row from the start. */
-const UNSET_MAX = 12;
+/** In a form with up to this many fields, all that are not nested have a row from the start. */
+const FIELDS_MAX = 20;
 
 /** The least height of the editor for a whole node. */
 const NODE_LINES = 12;
@@ -119,7 +119,7 @@ async function wholeNode(seen, values) {
  */
 async function rows(seen, fields, values) {
   const unset = fields.filter(({name, key}) => values[name] === undefined && !key);
-  const offered = unset.filter((field) => !isNested(field)).length > UNSET_MAX ? unset : unset.filter(isNested);
+  const offered = fields.length > FIELDS_MAX ? unset : unset.filter(isNested);
   /** @type {(field: Field, id: string) => Promise<unknown>} */
   const control = async (field, id) => {
     const {name, example} = field;
@@ -146,7 +146,7 @@ async function rows(seen, fields, values) {
           ${await Promise.all(fields.map(row))}
         </tbody>
       </table>
-      ${offered.length ? offers(fields, offered, seen.place.container) : nothing}`,
+      ${offered.length ? offers(fields, offered, seen.place.container || fields.length <= FIELDS_MAX) : nothing}`,
     async changed() {
       const read = controls().map(async (one, i) =>
         isChanged(one) ? [[fields[i].name, await valueIn(fields[i], one)]] : [],
@@ -160,9 +160,9 @@ async function rows(seen, fields, values) {
  * Shows a button for each field that has no row yet.
  * @param {Field[]} fields
  * @param {Field[]} offered
- * @param {boolean} isNew whether the node is new, so that the user needs more fields in any case
+ * @param {boolean} isOpen
  */
-function offers(fields, offered, isNew) {
+function offers(fields, offered, isOpen) {
   /** @param {Field} field */
   const button = (field) => {
     const i = fields.indexOf(field);
@@ -171,7 +171,7 @@ function offers(fields, offered, isNew) {
     </button>`;
   };
   const sorted = offered.toSorted((one, other) => one.name.localeCompare(other.name));
-  return html`<details class="offers" ?open=${isNew || offered.length <= UNSET_MAX}>
+  return html`<details class="offers" ?open=${isOpen}>
     <summary>Set another field</summary>
     <p>${sorted.map(button)}</p>
   </details>`;

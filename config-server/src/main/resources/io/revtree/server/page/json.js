@@ -16,19 +16,17 @@ export class TypedJson {
 /**
  * Returns the JSON of a value. Members that are undefined are left out.
  * @param {unknown} value
- * @param {string} margin a line break for indented text; empty for one line
  * @returns {string}
  */
-export function toJson(value, margin = '') {
+export function toJson(value) {
   if (value instanceof TypedJson) return value.text;
   if (Object.is(value, -0)) return '-0.0';
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const inner = margin && `${margin}  `;
   const parts = Array.isArray(value)
-    ? value.map((item) => toJson(item, inner))
+    ? value.map((item) => toJson(item))
     : Object.entries(value)
         .filter(([, member]) => member !== undefined)
-        .map(([name, member]) => `${JSON.stringify(name)}:${margin && ' '}${toJson(member, inner)}`);
-  const content = parts.length ? `${inner}${parts.join(`,${inner}`)}${margin}` : '';
+        .map(([name, member]) => `${JSON.stringify(name)}:${toJson(member)}`);
+  const content = parts.join(',');
   return Array.isArray(value) ? `[${content}]` : `{${content}}`;
 }
