@@ -83,7 +83,7 @@ export async function putBackFrom(page, seen, earlier, steps) {
 }
 
 /**
- * Returns the newest values with one difference of a commit taken back.
+ * Returns the newest values with one difference of a commit taken back, and the position that it has in them.
  * @param {Pair} since the values in that commit, and the newest ones
  * @param {Pair} part
  */
@@ -99,19 +99,21 @@ function reverted(since, {steps, before, after, home}) {
     if (!owner || !(owner.hasParts || owner.isEqual)) throw gone;
   }
   const step = steps[steps.length - 1];
-  if (typeof step === 'string') return withValue(since.after, [...owner.steps, step], before);
+  /** @type {(last: Step, value: unknown) => {values: Values, steps: Step[]}} */
+  const withOwner = (last, value) => ({
+    values: withValue(since.after, owner.steps, value),
+    steps: [...owner.steps, last],
+  });
+  if (typeof step === 'string') return withOwner(step, withValue(owner.after, [step], before));
   /** @param {number} index */
   const placeOf = (index) => Number(partAt(owner, index, 'before')?.steps.at(-1) ?? owner.after.length);
-  if (after === undefined) return withValue(since.after, owner.steps, owner.after.toSpliced(placeOf(step), 0, before));
-  const element = partAt(owner, step, 'before');
-  if (element?.after === undefined) throw gone;
-  if (home === undefined) return withValue(since.after, element.steps, before);
-  const [from, to] = [placeOf(step), placeOf(home)];
-  return withValue(
-    since.after,
-    owner.steps,
-    owner.after.toSpliced(from, 1).toSpliced(to > from ? to - 1 : to, 0, element.after),
-  );
+  const place = placeOf(step);
+  if (after === undefined) return withOwner(place, owner.after.toSpliced(place, 0, before));
+  const element = partAt(owner, step, 'before')?.after;
+  if (element === undefined) throw gone;
+  if (home === undefined) return withOwner(place, withValue(owner.after, [place], before));
+  const target = placeOf(home) > place ? placeOf(home) - 1 : placeOf(home);
+  return withOwner(place, owner.after.toSpliced(place, 1).toSpliced(target, 0, element));
 }
 
 /**
@@ -127,12 +129,12 @@ async function takeBack(page, commit, change, part) {
   const later = await changeOf(path, commit.id, head);
   if (later?.kind === 'REMOVE') throw new Problem(409, `${path} was removed by a later commit. Bring it back first.`);
   const since = pairOf(later ?? {...change, before: change.after, leaves: [], leaf_count: 0});
-  const values = reverted(since, part);
-  const [name] = part.steps;
+  const {values, steps} = reverted(since, part);
+  const [name] = steps;
   if (change.kind === 'LIST') {
     const edit = {op: 'replace', path, value: values[name]};
     return page.preview({
-      ...texts(part.steps, places.above(path)),
+      ...texts(steps, places.above(path)),
       sides: edits.SIDES,
       request: () => ({url: '/v1/commits', body: {base: head, edits: [edit]}}),
     });
@@ -140,7 +142,7 @@ async function takeBack(page, commit, change, part) {
   /** @type {Place} */
   const place = await get('/v1/schema', {path, at: head});
   const seen = {place, at: '', commit: null, head, tags: await tagsOf(place, head)};
-  return edits.edit(page, seen, since.after, {[name]: values[name]}, texts(part.steps, path));
+  return edits.edit(page, seen, since.after, {[name]: values[name]}, texts(steps, path));
 }
 
 /** @param {Pair} part */
