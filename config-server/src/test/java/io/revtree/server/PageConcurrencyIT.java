@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.openqa.selenium.WebElement;
 
 /** The page makes each change from the state that its user saw, and never overwrites a colleague's commit unasked. */
 class PageConcurrencyIT {
@@ -176,12 +175,10 @@ class PageConcurrencyIT {
             colleaguePatches("/tree/notes/0", "{\"text\": \"again\"}");
             network.root.add("/notes", Note.newBuilder().setText("added").build());
             browser.preview();
-            assertThat(browser.all("dialog .theirs .minus .value"))
-                    .map(WebElement::getText)
-                    .contains("again", "added");
-            assertThat(browser.all("dialog .theirs .plus .value"))
-                    .map(WebElement::getText)
-                    .contains("myself", "theirs");
+            assertThat(browser.find("dialog .ours").getText()).contains("again", "added");
+            assertThat(browser.find("dialog .theirs").getText())
+                    .contains("myself", "theirs")
+                    .doesNotContain("added");
         }
     }
 
