@@ -7,6 +7,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.revtree.json.JsonCodec;
 import io.revtree.refs.StoreMeta;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Settings;
@@ -14,6 +15,7 @@ import io.revtree.repository.TreeOpener;
 import io.revtree.sample.Gateways;
 import io.revtree.schema.SchemaText;
 import io.revtree.store.KvStore;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -177,6 +179,35 @@ class WaysToMergeTest {
 
         assertThat(effective.isDeepMerge()).isTrue();
         assertThat(effective.mergeKey(rules)).isEqualTo("title");
+    }
+
+    @Test
+    void theTreeDecidesHowAProgramsTransactionsMerge() {
+        create(schema(), 2);
+        upgrade("other", deep());
+
+        assertThat(editTwoRoutesAtOnce("other", schema())).containsExactly(1, 2);
+        assertThatThrownBy(() -> editTwoRoutesAtOnce("main", deep())).isInstanceOf(MergeConflictException.class);
+    }
+
+    /** Changes one route in a transaction and its neighbour meanwhile; returns the ids that they end with. */
+    private List<Object> editTwoRoutesAtOnce(String branch, Schema.Builder schema) {
+        Schema built = schema.build();
+        JsonCodec codec = new JsonCodec(built.root());
+        String json = "{\"hosts\": [{\"routes\": [{\"name\": \"a\", \"id\": %s}, {\"name\": \"b\", \"id\": %s}]}]}";
+        try (ConfigRoot program =
+                ConfigRoot.builder(store, built).branch(branch).load()) {
+            program.update("/", codec.read(json.formatted(0, 0), built.root()));
+            try (ConfigTransaction transaction = program.begin()) {
+                transaction.update("/", codec.read(json.formatted(1, 0), built.root()));
+                program.update("/", codec.read(json.formatted(0, 2), built.root()));
+                transaction.commit();
+            }
+            return Stream.of("a", "b")
+                    .map(name -> built.get(program.get("/"), FieldPath.parse("hosts[0].routes[name=" + name + "].id"))
+                            .value())
+                    .toList();
+        }
     }
 
     @Test
