@@ -42,7 +42,7 @@ class PagePicturesIT {
                         .start();
                 Browser browser = Browser.open(server, false)) {
             makeHistory(root);
-            browser.resize(1100, 900);
+            browser.resize(1100, 930);
             browser.go("/tree" + DEVICE);
             browser.find("tr", "night shift");
             take(browser, "node.png");
@@ -72,10 +72,10 @@ class PagePicturesIT {
                     "/api api",
                     "/shop shop-canary",
                     "/ web");
-            browser.resize(1100, 640);
+            browser.resize(1100, 580);
             browser.go(commit);
             take(browser, "difference.png");
-            browser.resize(1100, 960);
+            browser.resize(1100, 945);
             browser.go("/tree/listeners/public");
             take(browser, "nested.png");
         }

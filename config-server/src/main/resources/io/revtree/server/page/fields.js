@@ -121,7 +121,7 @@ function annotations(page, seen, node, field) {
       style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${fresh.has(pointerOf(steps)) ? 'flash' : ''}`,
       note: isTop ? valueNow(node, name) : nothing,
       side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>
-        <div class="do">${putBack} ${edit(page, seen, node, field, steps)}</div>`,
+        <div class="do">${edit(page, seen, node, field, steps)} ${putBack}</div>`,
     };
   };
 }
@@ -163,7 +163,7 @@ export function fields(page, seen, node) {
         <div class="slot"></div>
       </td>
       <td class="who">${origin ? setBy(origin) : nothing}</td>
-      <td class="do">${putBackField(page, seen, node, field)} ${edit(page, seen, node, field, [name])}</td>
+      <td class="do">${edit(page, seen, node, field, [name])} ${putBackField(page, seen, node, field)}</td>
     </tr>`;
   };
   return html`<div class="panel">
