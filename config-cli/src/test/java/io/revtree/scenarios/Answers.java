@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,8 +95,23 @@ final class Answers {
 
     private static String conflict(JsonObject conflict) {
         String field = text(conflict, "field");
+        if (!field.isEmpty()) {
+            return Stream.of("base", "ours", "theirs")
+                    .map(side -> side + " " + conflictValue(conflict, side))
+                    .collect(Collectors.joining(", ", "! " + place(conflict) + ": ", ""));
+        }
         return "! " + place(conflict) + ": base " + value(conflict.get("base"), field) + ", ours "
                 + value(conflict.get("ours"), field) + ", theirs " + value(conflict.get("theirs"), field);
+    }
+
+    /** Returns the value of a side as HTTP or gRPC has it. */
+    private static String conflictValue(JsonObject conflict, String side) {
+        if (conflict.get("values") instanceof JsonObject values) {
+            return values.get(side) instanceof JsonObject value
+                    ? value.get("value").toString()
+                    : "unset";
+        }
+        return conflict.get(side + "_value") instanceof JsonObject value ? text(value, "json") : "unset";
     }
 
     private static String violation(JsonObject violation) {

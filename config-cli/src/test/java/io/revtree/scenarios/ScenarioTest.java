@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ListAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -456,6 +457,42 @@ class ScenarioTest {
         assertRefused(INVALID, merge("lab").take("ours").take("theirs:" + API), API);
         commit(merge("lab").take("ours").take("theirs:" + DB));
         assertThat(lastChanges()).containsExactly("~ /services/db replicas: 3 -> 4");
+    }
+
+    @Scenario
+    void deepMergesHaveConflictsAtLeavesWhichAreDecidedOneByOne() {
+        stage.administer("schema", "--deep-merge");
+        commit(replace(DB, "{id: db, labels: {rack: r1}, values: {env: [{name: a, value: x}, {name: b, value: x}]}}"));
+        door.setRef(BRANCH, "lab", "main");
+        commit(replace(DB, "{id: db, labels: {rack: r2}, values: {env: [{name: a, value: y}, {name: b, value: x}]}}"));
+        commit(replace(DB, "{id: db, labels: {rack: r3}, values: {env: [{name: a, value: z}, {name: b, value: w}]}}")
+                .on("lab"));
+
+        assertRefused(CONFLICT, merge("lab"))
+                .containsExactly(
+                        "! /services/db labels[\"rack\"]: base \"r1\", ours \"r2\", theirs \"r3\"",
+                        "! /services/db values.env[0].value: base \"x\", ours \"y\", theirs \"z\"");
+        assertRefused(
+                INVALID, merge("lab").take("ours").take("theirs:" + DB + " values.env[1]"), "values.env[0].value");
+        commit(merge("lab").take("theirs:" + DB + " labels[\"rack\"]").take("ours:" + DB + " values.env[0]"));
+        assertThat(door.get(DB))
+                .isEqualTo(json(
+                        "{id: db, labels: {rack: r3}, values: {env: [{name: a, value: y}, {name: b, value: w}]}}"));
+    }
+
+    @Scenario
+    void eachOfManyConflictsInOneNodeHasItsValues() {
+        stage.administer("schema", "--deep-merge");
+        door.setRef(BRANCH, "lab", "main");
+        for (String branch : List.of("main", "lab")) {
+            String labels = IntStream.range(10, 22)
+                    .mapToObj(i -> "k" + i + ": " + branch)
+                    .collect(Collectors.joining(", "));
+            commit(replace(DB, "{id: db, labels: {" + labels + "}}").on(branch));
+        }
+
+        assertPreview(merge("lab"))
+                .contains("! /services/db labels[\"k21\"]: base unset, ours \"main\", theirs \"lab\"");
     }
 
     // Watching

@@ -15,10 +15,15 @@ public final class Leaves {
     final Map<Long, Double> weights = new HashMap<>();
     double totalWeight;
 
-    /** Adds a leaf. A field weighs 1, and the elements of a list share the weight of their field. */
+    /** Adds a leaf. A field weighs 1, and the leaves in a list share the weight of their field. */
     public void add(long hash, double weight) {
         weights.merge(hash, weight, Double::sum);
         totalWeight += weight;
+    }
+
+    /** Adds other leaves, which together get a weight. */
+    public void addAll(Leaves others, double weight) {
+        others.weights.forEach((hash, share) -> add(hash, weight * share / others.totalWeight));
     }
 
     /** Returns a hash extended by a number. */

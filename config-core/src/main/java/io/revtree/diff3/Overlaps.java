@@ -60,9 +60,14 @@ final class Overlaps {
     /** Adds the overlap of one side's change at a point with a change of the other side. */
     private void addAt(int point, Hunks one, Hunks other, boolean areScalars) {
         boolean isElement = Hunks.isElement(point);
-        if ((one.has(point) && other.changes(point))
-                || (isElement && one.alignment.toSide[point / 2] == NONE && isEditedOrMoved(point / 2, other))) {
+        boolean isRemoved = isElement && one.alignment.toSide[point / 2] == NONE;
+        if ((one.has(point) && other.changes(point)) || (isRemoved && isEditedOrMoved(point / 2, other))) {
             pending.add(new Span(point, point));
+        }
+        for (int neighbour = point - 2; isRemoved && neighbour <= point + 2; neighbour += 4) {
+            if (neighbour > 0 && mayHaveMovedInstead(point / 2, neighbour / 2, other)) {
+                pending.add(Span.of(point, neighbour));
+            }
         }
         if (one.inserts(point)) {
             // The new elements of a neighbouring hunk may have been inserted at this very gap.
@@ -80,6 +85,16 @@ final class Overlaps {
 
     private boolean isEditedOrMoved(int baseAt, Hunks side) {
         return side.alignment.isEdited(baseAt) || !destinations(baseAt, side).isEmpty();
+    }
+
+    /** Returns whether a side has swapped an element with its neighbour, so that either one may be the one that moved. */
+    private boolean mayHaveMovedInstead(int baseAt, int neighbour, Hunks side) {
+        int[] toSide = side.alignment.toSide;
+        return neighbour < toSide.length
+                && toSide[baseAt] != NONE
+                && toSide[neighbour] != NONE
+                && toSide[neighbour] - toSide[baseAt] == baseAt - neighbour
+                && !destinations(neighbour, side).isEmpty();
     }
 
     private static boolean isBetweenSwapped(int gap, Alignment side) {

@@ -192,14 +192,18 @@ public final class DeepContent {
             }
             // Positions are no part of a place, since an insertion would change those of all later elements.
             List<Slice> values = run.getValue().elements(field);
-            int shares = field.kind == FieldKind.MAP ? 1 : Math.max(1, values.size());
-            LeafPlace each = new LeafPlace(hash, place.weight / shares, place.depth + 1);
+            LeafPlace each = new LeafPlace(hash, place.weight, place.depth + 1);
+            boolean isList = field.repeated && field.kind != FieldKind.MAP;
+            Leaves within = isList ? new Leaves() : leaves;
             for (Slice value : values) {
                 if (field.kind == FieldKind.MAP && field.mapValue().message != null) {
-                    addValue(field.mapValue().message, value.entryMessage(), each.within(value.entryKey()), leaves);
+                    addValue(field.mapValue().message, value.entryMessage(), each.within(value.entryKey()), within);
                 } else {
-                    addValue(field.kind == FieldKind.MAP ? null : field.message, value, each, leaves);
+                    addValue(field.kind == FieldKind.MAP ? null : field.message, value, each, within);
                 }
+            }
+            if (isList) {
+                leaves.addAll(within, place.weight);
             }
         }
     }

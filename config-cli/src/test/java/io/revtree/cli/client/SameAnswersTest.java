@@ -1,7 +1,5 @@
 package io.revtree.cli.client;
 
-import java.util.Arrays;
-import io.revtree.ConflictValues;
 import static io.revtree.cli.client.ServedSite.COMMIT;
 import static io.revtree.cli.client.ServedSite.DRY_RUN;
 import static io.revtree.cli.client.ServedSite.assigning;
@@ -24,6 +22,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
+import io.revtree.ConflictValues;
 import io.revtree.LogQuery;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
@@ -49,6 +48,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,7 @@ class SameAnswersTest {
 
     /** Returns all that an answer has. A message shows its bytes, and the names and types of its schema. */
     private static String shown(@Nullable Object answer, TreeService service) {
-        if (service instanceof ConflictValues values) {
+        if (answer instanceof ConflictValues values) {
             return Arrays.asList(values.base(), values.ours(), values.theirs()).toString();
         }
         if (answer instanceof Message message) {
