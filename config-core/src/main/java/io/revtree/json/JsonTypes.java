@@ -98,7 +98,24 @@ final class JsonTypes {
     @Nullable
     String nearest(String url) {
         String name = url.substring(url.lastIndexOf('/') + 1);
-        return byName.containsKey(name) ? "type.googleapis.com/" + name : Misspelling.nearest(name, byName.keySet());
+        if (byName.containsKey(name)) {
+            return "type.googleapis.com/" + name;
+        }
+        // Long packages make unrelated types look alike, so either the package or the rest must be right.
+        String prefix = name.substring(0, name.lastIndexOf('.') + 1);
+        String simple = name.substring(prefix.length());
+        List<String> siblings = byName.keySet().stream()
+                .filter(known -> known.startsWith(prefix))
+                .map(known -> known.substring(prefix.length()))
+                .toList();
+        String sibling = Misspelling.nearest(simple, siblings);
+        return sibling != null
+                ? prefix + sibling
+                : Misspelling.nearest(
+                        name,
+                        byName.keySet().stream()
+                                .filter(known -> known.endsWith("." + simple))
+                                .toList());
     }
 
     /** Returns the field that a member of an object stands for. A proto name goes before another field's JSON name. */
