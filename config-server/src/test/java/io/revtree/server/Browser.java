@@ -167,7 +167,7 @@ final class Browser implements AutoCloseable {
     void fill(String field, String text) {
         String control = "form.fields [name=" + field + "]";
         if (!find(control).isDisplayed()) {
-            find("[data-offers=" + find(control).getDomAttribute("id") + "]").click();
+            find("[data-offers=" + find(control).getDomAttribute("id") + "]").sendKeys(Keys.ENTER);
         }
         type(control + ":not(yaml-editor), " + control + " textarea", text);
     }
