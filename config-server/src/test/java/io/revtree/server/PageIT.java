@@ -271,7 +271,7 @@ class PageIT {
             browser.press("/", "/devices/* vlna=7", Keys.ENTER);
             assertThat(browser.find("main .problem").getText()).contains("has no field vlna", "vlan");
             browser.go("/find?text=admin_state=disabled");
-            assertThat(browser.find("main .problem").getText()).contains("ENABLED", "DISABLED");
+            assertThat(browser.find("main .problem").getText()).contains("did you mean DISABLED");
         }
     }
 
