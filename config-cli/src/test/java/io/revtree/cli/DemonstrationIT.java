@@ -123,7 +123,9 @@ class DemonstrationIT {
                         .reduce(launcher, (script, line) -> script + line + "\n"));
         ProgramRun retyped =
                 ProgramRun.of(folder, List.of("sh", "retyped.sh"), Map.of()).succeeds();
-        assertThat(retyped.out()).contains("~ /devices/onu-07-11 vlan: 13 -> 77");
+        assertThat(retyped.out())
+                .contains(
+                        "~ /devices/onu-07-11 vlan: 13 -> 77", "/flows/30064771073 actions[0].push_vlan: 1007 -> 2007");
     }
 
     private static ProgramRun run(List<String> args) throws IOException, InterruptedException {

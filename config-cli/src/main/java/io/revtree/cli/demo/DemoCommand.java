@@ -92,6 +92,12 @@ public final class DemoCommand extends Subcommand {
                 "{\"id\": \"onu-07-49\", \"kind\": \"ONU\", \"parent_id\": \"olt-07\", \"ports\": [{\"port_no\": 1}]}",
                 "-m",
                 "Connect a new customer");
+        shell.run(
+                "set",
+                "/devices/olt-07/flows/30064771073",
+                "actions[0].push_vlan=2007",
+                "-m",
+                "Change one action of a flow");
         shell.run("rm", "/devices/onu-20-48", "-m", "The customer left");
         shell.run("log");
         shell.run("diff", "as-delivered", "main");

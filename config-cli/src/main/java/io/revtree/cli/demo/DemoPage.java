@@ -44,6 +44,7 @@ final class DemoPage {
 
     private static final int SECONDS_TO_CLOSE = 5;
     private static final String DEVICE = "/devices/onu-07-11";
+    private static final String FLOW = "/devices/olt-07/flows/30064771073";
 
     /** Level of the server's log of requests, which {@code serve} prints. */
     private static final String REQUESTS_LEVEL = "org.slf4j.simpleLogger.log.io.revtree.server.requests";
@@ -109,7 +110,10 @@ final class DemoPage {
 
     private ConfigRoot network(KvStore store) throws IOException {
         FileDescriptorSet files = compiled();
-        Schema schema = Schema.builder(files, "access.Network").anyTypes(files).build();
+        Schema schema = Schema.builder(files, "access.Network")
+                .anyTypes(files)
+                .deepMerge()
+                .build();
         JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
         InstantSource past = () -> Instant.now().minus(age);
         age = Duration.ofDays(40);
@@ -124,6 +128,8 @@ final class DemoPage {
         ConfigBranch upgrade = root.branch("upgrade", "main");
         set(upgrade, 8, "planning", "Prepare VLAN 300", DEVICE, "vlan=300");
         set(upgrade, 8, "planning", "Prepare VLAN 300", "/devices/onu-07-12", "vlan=300");
+        set(upgrade, 8, "planning", "Prepare the outer VLAN 2007", FLOW, "actions[0].push_vlan=2007");
+        set(root, 5, "field service", "Use the other uplink", FLOW, "actions[1].output_port=65");
         set(root, 3, "Anna", "Fault on the line, customer informed", DEVICE, "admin_state=DISABLED");
         set(root, 1, "night shift", "Try another VLAN", DEVICE, "vlan=12");
         age = Duration.ofHours(3);
