@@ -1,6 +1,8 @@
 package io.revtree.json;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -266,7 +268,7 @@ public final class JsonCodec {
      * @return its text on several lines, as {@link #pretty(Message)} writes it
      */
     public static String pretty(JsonElement value) {
-        TextOutput text = new TextOutput(true);
+        TextOutput text = new TextOutput(!value.equals(new JsonObject()) && !value.equals(new JsonArray()));
         text.value(value);
         return text.toString();
     }

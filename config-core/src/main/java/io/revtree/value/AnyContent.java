@@ -38,7 +38,13 @@ final class AnyContent extends Parts {
         if (content == null) {
             return null;
         }
-        Function<Message, Object> pack = changed -> withField(any, bytes, changed.toByteString());
+        Function<Message, Object> pack = changed -> {
+            ByteString packed = changed.toByteString();
+            if (whole.types.codec().unpack(whole.types.root().descriptor(), url, packed, whole.anyDepth) == null) {
+                throw whole.refusal(NestedValue.TOO_DEEP);
+            }
+            return withField(any, bytes, packed);
+        };
         return JsonCodec.hasFieldsAsMembers(content.getDescriptorForType())
                 ? new MessageFields(whole, content, Math.max(1, whole.anyDepth), url, pack)
                 : new AnyContent(whole, content, url, pack);

@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NestedValue implements FieldValue {
 
+    static final String TOO_DEEP =
+            "the value would nest too deeply for protobuf, which reads 100 messages within one another, or 33 objects of free JSON";
+
+    /** The most levels that an edit adds: as many as protobuf reads. */
+    private static final int NEW_LEVELS_MAX = 100;
+
     final ValueTypes types;
 
     /** The number of messages from the outermost Any to here; 0 outside of an Any. */
@@ -96,15 +102,19 @@ public final class NestedValue implements FieldValue {
      */
     public NestedValue refusingChildren(FieldPath path) {
         if (!path.steps().isEmpty() && structure() instanceof MessageFields) {
-            FieldDescriptor first = at(new FieldPath(path.steps().subList(0, 1))).field;
-            if (first != null && types.holdsChildren(first)) {
+            NestedValue first = at(new FieldPath(path.steps().subList(0, 1)));
+            if (first.holdsChildren()) {
                 throw new InvalidPathException(
                         path.toString(),
-                        first.getName()
-                                + " is a child of the node, not one of its own fields; it has a path of its own");
+                        first.key + " is a child of the node, not one of its own fields; it has a path of its own");
             }
         }
         return this;
+    }
+
+    /** Returns whether this is a field for the children of a node. */
+    public boolean holdsChildren() {
+        return field != null && owner != null && owner.whole.isNode && types.holdsChildren(field);
     }
 
     /** Returns the path with positions in the place of merge keys, which an edit of a key does not change. */
@@ -196,6 +206,9 @@ public final class NestedValue implements FieldValue {
             if (step instanceof FieldPath.Each) {
                 throw found.refusal("only a search takes [*]; name one element");
             }
+            if (isEdited && found.value == null && rest.size() > NEW_LEVELS_MAX) {
+                throw found.refusal(TOO_DEEP);
+            }
             if (step instanceof FieldPath.Append && !isEdited) {
                 throw found.refusal("only an edit takes [+]; name an element that exists");
             }
@@ -282,7 +295,7 @@ public final class NestedValue implements FieldValue {
         try {
             return prototype.newBuilderForType().mergeFrom(bytes).buildPartial();
         } catch (InvalidProtocolBufferException e) {
-            throw refusal("cannot have this value: " + e.getMessage());
+            throw refusal(TOO_DEEP);
         }
     }
 

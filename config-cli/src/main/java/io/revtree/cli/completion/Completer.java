@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +28,9 @@ final class Completer {
 
     /** The values of options before the cursor, by their longest names. */
     private final Map<String, String> options = new HashMap<>();
+
+    /** The first argument, if it is the path of a node. */
+    private @Nullable String node;
 
     /**
      * One possible value of a word.
@@ -79,6 +83,7 @@ final class Completer {
             } else if (command == all && all.subcommands().containsKey(word)) {
                 command = all.subcommands().get(word).getCommandSpec();
             } else {
+                node = position == 0 && word.startsWith("/") && !word.contains("*") ? word : node;
                 position++;
             }
         }
@@ -149,8 +154,17 @@ final class Completer {
                 inTree(word, tree -> Stream.concat(refs(tree, RefKind.BRANCH, word), refs(tree, RefKind.TAG, word)));
             case "PATH", "CONTAINER", "PATTERN" -> inTree("", tree -> PathCompletion.of(tree, word).stream());
             case "SIDE[:PATH]" -> sides(word);
+            case "FIELD" -> fields(word, false);
+            case "FIELD=VALUE" -> fields(word, true);
             default -> List.of();
         };
+    }
+
+    private List<Candidate> fields(String word, boolean isAssigned) {
+        String path = node;
+        return path == null
+                ? List.of()
+                : inTree(word, tree -> FieldCompletion.of(tree.head(), path, word, isAssigned).stream());
     }
 
     private static Stream<String> refs(TreeConnection tree, RefKind kind, String begins) {

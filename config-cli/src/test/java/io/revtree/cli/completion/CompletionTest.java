@@ -68,7 +68,7 @@ class CompletionTest {
         assertThat(complete("get", "/devices/olt-1/ports/1"))
                 .containsExactly("/devices/olt-1/ports/1", "/devices/olt-1/ports/10");
         assertThat(complete("merge", "main", "--take", "ours:/adapters/x")).contains("ours:/adapters/xgs");
-        assertThat(complete("set", "/devices/olt-1", "")).isEmpty();
+        assertThat(complete("set", "/devices/olt-1", "")).contains("vlan").doesNotContain("ports");
     }
 
     @Test

@@ -201,17 +201,9 @@ public final class TreeResource {
         return field == null ? write(call, new Edit.Remove(path), true) : writeValue(call, path, field, null);
     }
 
-    /** Sets or removes one value of a node. With {@code base}, the edit is made on that commit, and merged with those since. */
+    /** Sets or removes one value of a node. */
     private static Reply writeValue(Call call, String path, FieldPath field, @Nullable JsonSource value) {
-        List<Condition> conditions = Preconditions.of(call).onPlace(path, false);
-        Edit edit = new Edit.Update(path, new Patch.Value(field, value));
-        Write write =
-                new Write.Edits(List.of(edit), conditions, call.parameters().text("base"));
-        try {
-            return new WriteCall(call).deciding(null).reply(write);
-        } catch (MergeConflictException e) {
-            throw conditions.isEmpty() ? e : RequestException.conditionFailed(String.valueOf(e.getMessage()));
-        }
+        return write(call, new Edit.Update(path, new Patch.Value(field, value)), false);
     }
 
     private static Message message(Call call, String path, boolean inContainer) {
@@ -225,7 +217,7 @@ public final class TreeResource {
     }
 
     /**
-     * Makes an edit under the conditions in the request's headers. A new node is answered with 201 and its place.
+     * Makes an edit under the conditions in the request's headers, and on the commit {@code base} if that is given. A new node is answered with 201 and its place.
      *
      * @param isWhole whether the edit concerns everything below its place
      */
@@ -234,7 +226,9 @@ public final class TreeResource {
         boolean isAdded = edit instanceof Edit.Add;
         ConfigPath place = call.head().place(edit.path()).path();
         try {
-            return new WriteCall(call).reply(new Write.Edits(List.of(edit), conditions, null), (outcome, reply) -> {
+            Write edits =
+                    new Write.Edits(List.of(edit), conditions, call.parameters().text("base"));
+            return new WriteCall(call).deciding(null).reply(edits, (outcome, reply) -> {
                 ConfigPath created = created(outcome, place, isAdded);
                 if (created == null) {
                     return isAdded ? reply.with(201) : reply;
