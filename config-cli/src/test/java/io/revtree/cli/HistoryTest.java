@@ -127,8 +127,10 @@ class HistoryTest {
                         "+ /devices/z {\"id\":\"z\"}",
                         "+ /devices/z/ports/1 {\"port_no\":1}",
                         "- /logical_devices/l/ports/onu%2F2,7 {\"device_id\":\"onu/2\",\"port_no\":7}",
-                        "~ /notes: [{\"text\":\"first\"},{\"text\":\"second\"}] ->"
-                                + " [{\"text\":\"first\"},{\"text\":\"second\"},{\"text\":\"third\"}]");
+                        "~ /notes/2: inserted {\"text\":\"third\"}");
+        revtree.run("diff", "before", "main", "/notes", "--whole")
+                .prints("~ /notes: [{\"text\":\"first\"},{\"text\":\"second\"}] ->"
+                        + " [{\"text\":\"first\"},{\"text\":\"second\"},{\"text\":\"third\"}]");
         revtree.run("diff", "before", "main", "/devices/z")
                 .prints("+ /devices/z {\"id\":\"z\"}", "+ /devices/z/ports/1 {\"port_no\":1}");
         revtree.run("diff", "main", "main").prints();

@@ -117,7 +117,7 @@ class OddValuesTest {
                 .singleElement()
                 .asString()
                 .startsWith("installed\t" + newest.substring(0, 12));
-        revtree.run("set", "/devices/onu%2F2", "installed.seconds=7").fails(1, "installed", "set the whole value");
+        revtree.run("set", "/devices/onu%2F2", "installed.seconds=7").fails(1, "installed", "is a single value");
     }
 
     /** Creates a tree from messages in proto2, whose root has the type {@code Root}. */
@@ -139,7 +139,7 @@ class OddValuesTest {
         String export = line.run("export").succeeds().out();
         assertThat(line.runWith(export, "import", "-").err()).isEqualTo("revtree: nothing changed\n");
         line.runWith(export.replace("\"B\"", "\"C\""), "import", "-").commit();
-        line.run("diff", "main~1", "main").prints("~ / stops: " + stops + " -> " + stops.replace("B", "C"));
+        line.run("diff", "main~1", "main", "--whole").prints("~ / stops: " + stops + " -> " + stops.replace("B", "C"));
     }
 
     @Test

@@ -196,7 +196,7 @@ final class Reads {
     static BlameResponse blame(TreeService tree, BlameRequest request) {
         TreeState state = tree.at(optional(request.getAt()));
         String path = required("path", request.getPath());
-        if (request.hasField()) {
+        if (request.getLeaves() || !request.getField().isEmpty()) {
             return LeafMessages.origins(
                     state.blame(path, FieldPath.parse(request.getField()), request.getFirstParent()));
         }

@@ -49,7 +49,7 @@ export function stateAt(path, commit) {
 export async function pairsOf({path, list}, commits) {
   /** @param {Commit & Partial<Changes>} commit */
   const pair = async ({id, parents: [parent], changes: [change] = []}) => {
-    if (!parent) return null;
+    if (!parent || (!list && !change)) return null; // a commit whose parent was pruned has no changes
     if (!list && change?.path !== path) return Pair.of({}, {}); // only descendants changed
     if (!list) return change.kind === 'UPDATE' ? pairOf(change) : null;
     // A child without a key has no change of its own.
