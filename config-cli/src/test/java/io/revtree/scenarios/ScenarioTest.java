@@ -157,7 +157,8 @@ class ScenarioTest {
         assertRefused(INVALID, () -> find("replicas=one"), "replicas", "one");
         assertRefused(INVALID, () -> find("replicas!=1"), "replicas!");
         assertRefused(INVALID, () -> find("replicas = 1"), "replicas");
-        assertRefused(INVALID, () -> find("mode=active"), "ACTIVE", "STANDBY");
+        assertRefused(INVALID, () -> find("mode=active"), "did you mean ACTIVE?");
+        assertRefused(INVALID, () -> find("mode=off"), "ACTIVE", "STANDBY");
         assertRefused(NOT_FOUND, () -> door.find("/servises/*", "main"), "servises");
     }
 

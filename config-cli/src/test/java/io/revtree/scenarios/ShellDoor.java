@@ -56,7 +56,7 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     @Override
     public List<String> diff(String from, String to, String path) {
-        return lines("diff", from, to, path).toList();
+        return lines("diff", from, to, path, "--whole").toList();
     }
 
     @Override
