@@ -64,6 +64,31 @@ class PageNestedIT {
         }
 
         assertRoutes("order", "/a one", "/b two", "/c three", "/d four", "/e five");
+        browser.find("main button", "Bring back").click();
+        browser.find(".notice", "is back already");
+    }
+
+    @Test
+    void aRouteIsNotTakenOutWithTheLaterWorkOfOthers() {
+        commit("Anna", "Import", "later", "/a web");
+        String added = commit("Ben", "Add a route", "later", "/a web", "/b shop");
+        commit("Carla", "Try the canary", "later", "/a web", "/b canary");
+        browser.go(added);
+
+        browser.find("main button", "Take out").click();
+
+        browser.find(".notice", "A later commit has changed");
+    }
+
+    @Test
+    void aClearedFieldInARouteIsPutBack() {
+        commit("Anna", "Import", "cleared", "/a web", "/b shop");
+        browser.go(commit("Ben", "Clear", "cleared", "/a web", "/b "));
+
+        browser.find(".minus button", "Put back").click();
+        browser.commit();
+
+        assertRoutes("cleared", "/a web", "/b shop");
     }
 
     @Test

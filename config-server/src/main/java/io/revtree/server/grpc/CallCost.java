@@ -3,12 +3,16 @@ package io.revtree.server.grpc;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.WireFormat;
+import io.revtree.server.http.JsonCost;
 import io.revtree.server.transport.EditedNodes;
 import io.revtree.server.transport.SchemaTypes;
 import io.revtree.service.TreeState;
+import io.revtree.v1.TreeProtos.Assignments;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.Edit;
+import io.revtree.v1.TreeProtos.FieldEdit;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Estimate of the heap that a call needs for its message, and for the nodes that it edits.
@@ -20,6 +24,8 @@ record CallCost(Exchange exchange, long workBytesMax) {
     private static final int BRANCH_TAG = lengthDelimited(CommitRequest.BRANCH_FIELD_NUMBER);
     private static final int EDIT_TAG = lengthDelimited(CommitRequest.EDITS_FIELD_NUMBER);
     private static final int PATH_TAG = lengthDelimited(Edit.PATH_FIELD_NUMBER);
+    private static final int SET_TAG = lengthDelimited(Edit.SET_FIELD_NUMBER);
+    private static final int ASSIGN_TAG = lengthDelimited(Edit.ASSIGN_FIELD_NUMBER);
 
     private static int lengthDelimited(int field) {
         return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
@@ -54,12 +60,32 @@ record CallCost(Exchange exchange, long workBytesMax) {
         CodedInputStream edits = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
         while (skipTo(EDIT_TAG, edits)) {
             int outer = edits.pushLimit(edits.readRawVarint32());
-            while (skipTo(PATH_TAG, edits)) {
-                nodes.accept(edits.readString());
+            for (int tag = edits.readTag(); tag != 0; tag = edits.readTag()) {
+                if (tag == PATH_TAG) {
+                    nodes.accept(edits.readString());
+                } else if (tag == SET_TAG) {
+                    cost += ofJson(FieldEdit.parseFrom(edits.readBytes()).getJson());
+                } else if (tag == ASSIGN_TAG) {
+                    cost += Assignments.parseFrom(edits.readBytes()).getValuesList().stream()
+                            .mapToLong(CallCost::ofAssignment)
+                            .sum();
+                } else {
+                    edits.skipField(tag);
+                }
             }
             edits.popLimit(outer);
         }
         return nodes.addedTo(cost, EditedNodes.PER_EDITED_BYTE, workBytesMax);
+    }
+
+    /** Returns the estimate for an assignment of a list or an object. A quote in its key could hide the value from a scan of the whole. */
+    private static long ofAssignment(String assignment) {
+        int value = Math.max(assignment.indexOf("=["), assignment.indexOf("={"));
+        return value < 0 ? 0 : Math.max(ofJson(assignment), ofJson(assignment.substring(value)));
+    }
+
+    private static long ofJson(String text) {
+        return JsonCost.of(text.getBytes(StandardCharsets.UTF_8), null);
     }
 
     /** Reads up to the next value with a tag; returns false if the message ends before. */

@@ -23,7 +23,8 @@ public record BodyCosts(long workBytesMax) {
         boolean isForNode = PathPrefix.isAt(call.path(), TreeUrl.PREFIX);
         String place = isForNode ? call.path().substring(TreeUrl.PREFIX.length()) : "";
         String path = place.length() > 1 ? place : call.parameters().peek("path");
-        long cost = call.bodyType().equals(Reply.YAML) ? ofYaml(call) : ofJson(body, head, path);
+        boolean hasField = !call.parameters().peek("field").isEmpty();
+        long cost = call.bodyType().equals(Reply.YAML) ? ofYaml(call) : ofJson(body, head, path, hasField);
         if (cost > workBytesMax) {
             return cost;
         }
@@ -37,9 +38,9 @@ public record BodyCosts(long workBytesMax) {
         return nodes.addedTo(cost, mayPatch ? EditedNodes.PER_PATCHED_BYTE : EditedNodes.PER_EDITED_BYTE, workBytesMax);
     }
 
-    private static long ofJson(byte[] body, TreeState head, String path) {
+    private static long ofJson(byte[] body, TreeState head, String path, boolean hasField) {
         long worst = JsonCost.of(body, null);
-        if (worst <= EditedNodes.ROUGH_BYTES_MAX) {
+        if (worst <= EditedNodes.ROUGH_BYTES_MAX || hasField) { // a field path can lead into free JSON
             return worst;
         }
         SchemaTypes types = new SchemaTypes(head.schema());

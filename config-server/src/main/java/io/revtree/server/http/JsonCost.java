@@ -58,6 +58,9 @@ public final class JsonCost {
     private boolean isMalformed;
     private int depth;
 
+    /** True if an edit has a field path, which can lead into free JSON. */
+    private boolean hasFieldPath;
+
     /** The depth of the member whose value is free-form; greater than all outside of such a value. */
     private int freeFormDepth = Integer.MAX_VALUE;
 
@@ -82,8 +85,9 @@ public final class JsonCost {
         AtomicBoolean editsFreeFormNode = new AtomicBoolean();
         Consumer<String> check =
                 path -> editsFreeFormNode.compareAndSet(false, types != null && types.leadsToFreeForm(path));
-        long cost = new JsonCost(json, types, check).scan();
-        return editsFreeFormNode.get() ? of(json, null) : cost;
+        JsonCost scan = new JsonCost(json, types, check);
+        long cost = scan.scan();
+        return editsFreeFormNode.get() || (scan.hasFieldPath && types != null) ? of(json, null) : cost;
     }
 
     /**
@@ -167,6 +171,7 @@ public final class JsonCost {
         if (member.equals("path") && depth == EDIT_DEPTH && length <= PATH_BYTES_MAX) {
             editedPaths.accept(text(start, length));
         }
+        hasFieldPath |= member.equals("field") && depth == EDIT_DEPTH;
         boolean isEncoded = member.equals("@unknown") || (member.equals("@base64") && !isOpaque);
         cost += prices.scalar + (isEncoded ? (long) length * PER_BYTE_OF_ENCODED_FIELDS : 0);
         stringBytes += length;

@@ -18,7 +18,8 @@ final class ParseResource {
     private ParseResource() {}
 
     static Reply reply(Call call) {
-        TreeState state = call.parameters().text("at") == null ? call.head() : call.state();
+        TreeState head = call.head();
+        TreeState state = call.parameters().text("at") == null ? head : call.state();
         Place place = state.place(call.parameters().required("path"));
         String field = call.parameters().text("field");
         call.parameters().refuseOthers();

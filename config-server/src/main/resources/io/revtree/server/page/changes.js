@@ -56,7 +56,7 @@ export function changes(list, count = list.length, options = {}) {
  */
 export const changedFields = ({kind, fields, before, after}) =>
   kind === 'UPDATE' || kind === 'LIST'
-    ? [...new Set(fields.map((field) => field.split('.')[0]))]
+    ? [...new Set(fields.map((field) => field.split('.')[0].replace(/^\d+$/, '@unknown')))]
     : Object.keys(after ?? before ?? {});
 
 /**

@@ -93,10 +93,23 @@ function pointerIn({field, oneof, values}, side, steps) {
   return [index, ...steps.slice(1)].reduce(below, pointer.slice(0, slash));
 }
 
+/**
+ * Returns the commits that set the leaves at and below each pointer.
+ * @param {Blame} blame
+ */
+function commitsByPart({leaves, commits}) {
+  /** @type {Map<string, Set<Commit>>} */
+  const parts = new Map([['', new Set(Object.values(commits))]]);
+  for (const {pointer, commit} of leaves)
+    for (let part = pointer; part; part = part.slice(0, part.lastIndexOf('/')))
+      parts.set(part, (parts.get(part) ?? new Set()).add(commits[commit]));
+  return parts;
+}
+
 /** The history of one node on one side. It is read once for all conflicts of the node. */
 class NodeHistory {
-  /** @type {Promise<Blame> | undefined} */
-  #blame;
+  /** @type {Promise<Map<string, Set<Commit>>> | undefined} */
+  #setters;
   /** @type {Promise<Log<Commit & {changes: Change[]}> | null> | undefined} */
   #log;
 
@@ -119,12 +132,9 @@ class NodeHistory {
    * @param {Set<string>} pointers
    */
   async setters(pointers) {
-    this.#blame ??= blameOf(this.path, this.history.at);
-    const {leaves, commits} = await this.#blame;
-    /** @type {(pointer: string) => boolean} */
-    const isAsked = (pointer) =>
-      pointers.has(pointer) || (!!pointer && isAsked(pointer.slice(0, pointer.lastIndexOf('/'))));
-    return leaves.filter(({pointer}) => isAsked(pointer)).map(({commit}) => commits[commit]);
+    this.#setters ??= blameOf(this.path, this.history.at).then(commitsByPart);
+    const setters = await this.#setters;
+    return [...pointers].flatMap((pointer) => [...(setters.get(pointer) ?? [])]);
   }
 
   /**

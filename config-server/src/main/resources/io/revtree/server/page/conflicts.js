@@ -109,7 +109,7 @@ function base(conflict) {
       <summary>Before both changes</summary>
       ${yaml(value, LINES)}
     </details>`;
-  const none = !conflict.field ? 'did not exist' : isRun(conflict) ? 'no element here' : '';
+  const none = !conflict.field && value === undefined ? 'did not exist' : isRun(conflict) ? 'no element here' : '';
   return html`<p class="base">Before both changes: ${none || shown(value)}</p>`;
 }
 
@@ -130,7 +130,7 @@ function offer(conflict, side, story, lists) {
     if (side === 'ours') return 'The entries stay as they are.';
     return list ? difference(pairOf(list), {lines: LINES}) : 'The entries are replaced.';
   }
-  if (isNested(before) && value === undefined)
+  if ((isNested(before) || (!conflict.field && before)) && value === undefined)
     return html`<span class="gone">${conflict.field ? 'Removed' : 'Removed, with everything inside'}</span>`;
   if (story?.changes?.changes.some(({path}) => path !== conflict.path))
     return changes(story.changes.changes, story.changes.change_count, {isLinked: false});

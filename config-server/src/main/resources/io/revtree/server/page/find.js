@@ -78,10 +78,10 @@ async function whyNoPath(path, at) {
  */
 async function byText(url, question) {
   const {given, place, at, commit, lists} = question;
-  const isPath = place.startsWith('/');
+  const isQuoted = given.trim() !== place;
+  const isPath = !isQuoted && place.startsWith('/');
   const noPath = isPath ? await whyNoPath(place, at) : '';
   if (isPath && !noPath) return {instead: places.href(place, at)};
-  const isQuoted = given.trim() !== place;
   const sought = isQuoted ? place : place.replace(/(?<=.)\*+$/, '');
   const id = commit?.id ?? (await newest());
   const keys = await Promise.all([...new Set([sought, sought.toLowerCase()])].map((key) => lookUp(lists, key, id)));

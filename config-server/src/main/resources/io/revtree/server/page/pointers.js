@@ -10,6 +10,12 @@ export const below = (pointer, step) => `${pointer}/${String(step).replaceAll('~
 export const pointerOf = (steps) => steps.reduce(below, '');
 
 /**
+ * Returns a field path for the server. In brackets, a name means the same in a message, a map and a Struct.
+ * @param {Step[]} steps
+ */
+export const fieldPathOf = (steps) => steps.map((step) => `[${JSON.stringify(step)}]`).join('');
+
+/**
  * Returns the steps of a pointer into a value.
  * @param {string} pointer
  * @param {any} json

@@ -5,9 +5,10 @@ import {get, newest, Problem} from './api.js';
 import {tagsOf} from './bases.js';
 import {pairOf} from './changes.js';
 import * as edits from './edits.js';
-import {Pair} from './pairs.js';
+import {isComposite} from './outline.js';
+import {isEqual, Pair} from './pairs.js';
 import * as places from './places.js';
-import {label, shortLabel, withValue} from './pointers.js';
+import {fieldPathOf, label, member, shortLabel, withValue} from './pointers.js';
 import {hasShifted} from './positions.js';
 import {stateAt} from './steps.js';
 
@@ -40,6 +41,22 @@ const partAt = (pair, step, state) =>
         (part) => part[state] !== undefined && (state === 'after' ? part.steps : part.oldSteps).at(-1) === step,
       );
 
+/**
+ * Returns the part of a pair at a step of the later state. Without the server's leaves, a new element beside a removed one may
+ * be the same one, moved and edited.
+ * @type {(pair: Pair, step: Step, steps: Step[]) => Pair}
+ */
+function earlierOf(pair, step, steps) {
+  const part = partAt(pair, step, 'after') ?? pair;
+  const isNew = typeof step === 'number' && part.before === undefined;
+  if (isNew && !pair.shifts && pair.parts.some(({after}) => after === undefined))
+    throw new Problem(
+      409,
+      `The earlier value of ${shortLabel(steps)} is not certain, since its list changed too much. Edit it instead.`,
+    );
+  return part;
+}
+
 /** @type {(steps: Step[], path: string) => Pick<PendingChange, 'title' | 'action' | 'message'>} */
 const texts = (steps, path) => ({
   title: `Put ${shortLabel(steps)} back`,
@@ -70,7 +87,7 @@ export async function putBackFrom(page, seen, earlier, steps) {
     const isNewMember = pair.before === undefined && typeof pair.steps.at(-1) === 'string';
     if (isNewMember && typeof step === 'number')
       pair = new Pair(undefined, pair.after[step], [], [...pair.steps, step], null);
-    else if (pair.hasParts || isNewMember) pair = partAt(pair, step, 'after') ?? pair;
+    else if (pair.hasParts || isNewMember) pair = earlierOf(pair, step, steps);
   }
   const [name] = steps;
   return edits.edit(
@@ -104,14 +121,32 @@ function reverted(since, {steps, before, after, home}) {
     values: withValue(since.after, owner.steps, value),
     steps: [...owner.steps, last],
   });
-  if (typeof step === 'string') return withOwner(step, withValue(owner.after, [step], before));
+  /** @param {unknown} now */
+  const refuseLaterWork = (now) => {
+    if (isComposite(now) && !isEqual(now, after) && !isEqual(now, before))
+      throw new Problem(
+        409,
+        `A later commit has changed ${shortLabel(steps)} too, and putting it back would undo that. Put single values back instead.`,
+      );
+  };
+  if (typeof step === 'string') {
+    refuseLaterWork(member(owner.after, step));
+    return withOwner(step, withValue(owner.after, [step], before));
+  }
   /** @param {number} index */
   const placeOf = (index) => Number(partAt(owner, index, 'before')?.steps.at(-1) ?? owner.after.length);
   const place = placeOf(step);
-  if (after === undefined) return withOwner(place, owner.after.toSpliced(place, 0, before));
+  if (after === undefined) {
+    if (owner.parts.some((part) => part.before === undefined && isEqual(part.after, before)))
+      throw new Problem(409, `${shortLabel(steps)} is back already.`);
+    return withOwner(place, owner.after.toSpliced(place, 0, before));
+  }
   const element = partAt(owner, step, 'before')?.after;
   if (element === undefined) throw gone;
-  if (home === undefined) return withOwner(place, withValue(owner.after, [place], before));
+  if (home === undefined) {
+    refuseLaterWork(element);
+    return withOwner(place, withValue(owner.after, [place], before));
+  }
   const target = placeOf(home) > place ? placeOf(home) - 1 : placeOf(home);
   return withOwner(place, owner.after.toSpliced(place, 1).toSpliced(target, 0, element));
 }
@@ -131,14 +166,17 @@ async function takeBack(page, commit, change, part) {
   const since = pairOf(later ?? {...change, before: change.after, leaves: [], leaf_count: 0});
   const {values, steps} = reverted(since, part);
   const [name] = steps;
-  if (change.kind === 'LIST') {
-    const edit = {op: 'replace', path, value: values[name]};
-    return page.preview({
-      ...texts(steps, places.above(path)),
+  /** @type {(edit: object, node: string) => Promise<unknown>} */
+  const preview = (edit, node) =>
+    page.preview({
+      ...texts(steps, node),
       sides: edits.SIDES,
       request: () => ({url: '/v1/commits', body: {base: head, edits: [edit]}}),
     });
-  }
+  if (change.kind === 'LIST') return preview({op: 'replace', path, value: values[name]}, places.above(path));
+  // A cleared field may belong to a oneof, whose other member the server then displaces.
+  if (part.after === undefined && steps.length > 1 && typeof steps.at(-1) === 'string')
+    return preview({op: 'put', path, field: fieldPathOf(steps), value: part.before}, path);
   /** @type {Place} */
   const place = await get('/v1/schema', {path, at: head});
   const seen = {place, at: '', commit: null, head, tags: await tagsOf(place, head)};

@@ -7,7 +7,7 @@ import {element, submitted} from './dom.js';
 import * as edits from './edits.js';
 import {TypedJson} from './json.js';
 import * as places from './places.js';
-import {label, shortLabel, valueAt, withValue} from './pointers.js';
+import {fieldPathOf, label, shortLabel, valueAt, withValue} from './pointers.js';
 import {yamlEditor, yamlOf} from './yaml-editor.js';
 
 const ID = 'value';
@@ -83,7 +83,7 @@ export function reopening() {
 async function controlOf({seen, values, steps}) {
   const value = valueAt(values, steps);
   const name = String(steps[0]);
-  const place = {seen, field: steps.map((step) => `[${JSON.stringify(step)}]`).join('')};
+  const place = {seen, field: fieldPathOf(steps)};
   if (typeof value === 'object') {
     const [given] = await Promise.all([yamlOf(place), loadAce()]);
     const content = yamlEditor(place, {id: ID, name, label: shortLabel(steps), given, lines: 3});

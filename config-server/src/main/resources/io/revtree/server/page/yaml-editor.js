@@ -1,7 +1,7 @@
 // The control for a nested value: an editor for YAML. The server writes and reads the text, so the page parses no YAML.
 import {html, nothing, render} from './lit/lit-html.js';
 import {createAce} from './ace.js';
-import {asProblem, getText, Problem, send, withQuery} from './api.js';
+import {asProblem, getText, newest, Problem, send, withQuery} from './api.js';
 
 /** The pause in typing after which the text is checked. */
 const CHECK_MILLIS = 400;
@@ -26,6 +26,17 @@ const queryOf = ({seen, field}) => ({path: seen.place.path, at: seen.head, field
  * @param {YamlPlace} place
  */
 export const yamlOf = (place) => getText('/v1/tree', {...queryOf(place), format: 'yaml'});
+
+/**
+ * Lets the server read a text in the state that the user has seen, or in the newest one if that was pruned.
+ * @param {YamlPlace} place
+ * @param {string} yaml
+ */
+const parsed = (place, yaml) =>
+  send('POST', withQuery('/v1/parse', queryOf(place)), {yaml}).catch(async (caught) => {
+    if (asProblem(caught).status !== 410) throw caught;
+    return send('POST', withQuery('/v1/parse', {...queryOf(place), at: await newest()}), {yaml});
+  });
 
 /**
  * Returns the template of an editor. Ace must be loaded.
@@ -111,9 +122,8 @@ export class YamlEditor extends HTMLElement {
   async read() {
     clearTimeout(this.#timer);
     const yaml = this.value;
-    const url = withQuery('/v1/parse', queryOf(/** @type {YamlPlace} */ (this.place)));
     try {
-      const {value} = yaml.trim() ? await send('POST', url, {yaml}) : {};
+      const {value} = yaml.trim() ? await parsed(/** @type {YamlPlace} */ (this.place), yaml) : {};
       if (yaml === this.value) this.#show(null);
       return value;
     } catch (caught) {

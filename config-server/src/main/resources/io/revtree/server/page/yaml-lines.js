@@ -1,5 +1,6 @@
 // A value as lines of YAML that fold.
 import {html, nothing} from './lit/lit-html.js';
+import {mayLeave} from './controls.js';
 import {foldable} from './folds.js';
 import {isNested, lineCount, nameOf, namingStep, scalar, stepsIn, summaryOf, typeOf} from './outline.js';
 import {below} from './pointers.js';
@@ -55,6 +56,10 @@ export const line = (depth, code, {style = '', note = nothing, side = nothing} =
 export const gap = (depth, text, reveal) =>
   line(depth, html`<button type="button" class="gap" @click=${reveal}>${text}</button>`);
 
+/** @type {(click: Event) => boolean} */
+const mayFold = ({currentTarget}) =>
+  !(/** @type {Element} */ (currentTarget).closest('.part')?.querySelector('.in-place')) || mayLeave();
+
 /**
  * Shows the button that folds a line.
  * @type {(folds: Folds, id: string, content: unknown) => unknown}
@@ -64,7 +69,7 @@ export const fold = (folds, id, content) =>
     type="button"
     class="fold"
     aria-expanded=${folds.get(id) > 0}
-    @click=${() => folds.set(id, 1 - folds.get(id))}
+    @click=${(/** @type {Event} */ event) => mayFold(event) && folds.set(id, 1 - folds.get(id))}
   >
     ${content}
   </button>`;

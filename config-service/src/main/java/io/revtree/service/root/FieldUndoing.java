@@ -57,6 +57,7 @@ final class FieldUndoing implements UndoEdits {
     private Message version;
 
     private @Nullable NestedValue value;
+    private String whyNoOlder = "no commit that is kept has changed it";
     private @Nullable Commit undone;
 
     /**
@@ -106,26 +107,34 @@ final class FieldUndoing implements UndoEdits {
                 return change;
             }
             int target = i + 1;
-            while (!change(target, log).commit.id().toString().equals(mark.group(1))) {
+            while (has(target, log)
+                    && !change(target, log).commit.id().toString().equals(mark.group(1))) {
                 target++;
             }
-            if (!isEqual(change(target, log).before, change.after)) {
-                return change; // it took back only a part of the value
+            if (!has(target, log) || !isEqual(change(target, log).before, change.after)) {
+                return change; // it was cherry-picked from another branch, or took back only a part of the value
             }
             i = target;
         }
     }
 
-    /** Returns a change by its rank, and reads the log as far as that takes. */
     private Change change(int rank, Iterator<Commit> log) {
+        if (!has(rank, log)) {
+            throw refusal("nothing is left to undo; " + whyNoOlder);
+        }
+        return changes.get(rank);
+    }
+
+    /** Returns whether there is a change with a rank, and reads the log as far as that takes. */
+    private boolean has(int rank, Iterator<Commit> log) {
         while (changes.size() <= rank) {
             Commit commit = log.hasNext() ? log.next() : null;
             if (commit == null || commit.parents().isEmpty() || value == null) {
-                throw refusal("nothing is left to undo; no commit that is kept has changed it");
+                return false;
             }
             stepBack(commit, value);
         }
-        return changes.get(rank);
+        return true;
     }
 
     private void stepBack(Commit commit, NestedValue after) {
@@ -134,8 +143,8 @@ final class FieldUndoing implements UndoEdits {
         }
         ConfigSnapshot older = root.at(commit.parents().get(0).toString());
         if (!older.exists(path) && !isSingleChild()) {
-            throw refusal("nothing is left to undo; it has not changed since commit " + Undoing.shortId(commit)
-                    + " added the node");
+            endAt(commit, "added the node");
+            return;
         }
         version = read(older);
         ValueTrace trace = ValueTrace.beforeCommit(after, NodeValues.of(schema, version));
@@ -157,9 +166,14 @@ final class FieldUndoing implements UndoEdits {
             value = null;
             changes.add(new Change(commit, null, after));
         } else {
-            throw refusal("nothing is left to undo; it has not changed since commit " + Undoing.shortId(commit)
-                    + " wrote " + end.path() + " as a whole");
+            endAt(commit, "wrote " + end.path() + " as a whole");
         }
+    }
+
+    /** Records that the value has no history before a commit. */
+    private void endAt(Commit commit, String deed) {
+        value = null;
+        whyNoOlder = "it has not changed since commit " + Undoing.shortId(commit) + " " + deed;
     }
 
     private boolean isSingleChild() {

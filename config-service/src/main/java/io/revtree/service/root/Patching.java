@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /** The application of a {@link Patch} to one node. Each form yields new values and, unless it merges, a mask. */
 final class Patching {
 
+    /** Each path writes the node once more. */
+    private static final int LIST_PATHS_MAX = 1000;
+
     private final ConfigTransaction transaction;
     private final Edit.Update edit;
     private final String path;
@@ -64,11 +67,27 @@ final class Patching {
             setLeaves(leaves);
         } else if (patch instanceof Patch.Value value) {
             NestedValue node = valuesOf(transaction.get(path));
-            positions.check(edit, List.of(value.field()), node);
+            guard(List.of(value.field()), node);
             update(NodeValues.with(node, value.field(), value.value()));
         } else {
             assign(((Patch.Assigned) patch).assignments());
         }
+    }
+
+    /** Refuses too many paths into lists, and positions that others may have shifted. */
+    private void guard(List<FieldPath> fields, NestedValue node) {
+        long count = fields.stream()
+                .filter(field -> !field.steps().stream().allMatch(Patching::isMember))
+                .count();
+        if (count > LIST_PATHS_MAX) {
+            throw RequestException.unfit(path + ": one edit takes at most " + LIST_PATHS_MAX + " paths into lists, not "
+                    + count + "; give the list as a whole");
+        }
+        positions.check(edit, fields, node, transaction);
+    }
+
+    private static boolean isMember(FieldPath.Step step) {
+        return step instanceof FieldPath.Name || step instanceof FieldPath.Key;
     }
 
     private NestedValue valuesOf(Message node) {
@@ -82,7 +101,7 @@ final class Patching {
         List<FieldPath> fields = assignments.stream()
                 .map(each -> Assignment.parse(each, type, codec).path())
                 .toList();
-        positions.check(edit, fields, NodeValues.of(schema, node));
+        guard(fields, NodeValues.of(schema, node));
         update(Assignments.toSet(assignments, node, schema).update());
     }
 
@@ -95,7 +114,7 @@ final class Patching {
                 .map(NodeValues::path)
                 .toList();
         if (!nested.isEmpty()) {
-            positions.check(edit, nested, valuesOf(transaction.get(path)));
+            guard(nested, valuesOf(transaction.get(path)));
         }
         update(FieldUpdate.of(patch.values(), Objects.requireNonNull(byPlainness.get(true))));
         for (FieldPath field : nested) {

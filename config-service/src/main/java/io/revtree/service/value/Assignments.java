@@ -75,7 +75,7 @@ public final class Assignments {
         return new Assignments(arguments, DynamicMessage.getDefaultInstance(type), schema, true).node;
     }
 
-    /** Returns the changed node, with one path in the mask for each assignment. */
+    /** Returns the changed node, with the field of each assignment in the mask. */
     public FieldUpdate update() {
         return FieldUpdate.of(node, mask);
     }
@@ -119,7 +119,7 @@ public final class Assignments {
         boolean isText = !isElement && !place.isEntry() && isText(place.field());
         boolean clears = assignment.isNull() && !isText && !(isElement && place.value() == null);
         refuseTwice(assignment, place, pointer);
-        mask.add(FieldUpdate.maskPath(place));
+        mask.addAll(FieldUpdate.maskPaths(place));
         if (clears && isElement) {
             removed.add(pointer);
             removals.add(place.pathByPositions());

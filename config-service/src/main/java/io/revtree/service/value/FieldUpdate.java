@@ -1,13 +1,16 @@
 package io.revtree.service.value;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import io.revtree.json.FieldValues;
+import io.revtree.json.JsonCodec;
 import io.revtree.value.NestedValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +30,17 @@ public record FieldUpdate(Message message, FieldMask mask) {
 
     /** Returns the update that gives one place in a node a value; null clears a field, and removes an entry or an element. */
     public static FieldUpdate of(NestedValue place, @Nullable Object value) {
-        return of(NodeValues.checked(() -> place.replacedBy(value)), List.of(maskPath(place)));
+        return of(NodeValues.checked(() -> place.replacedBy(value)), maskPaths(place));
     }
 
-    /** Returns the path of the field that holds a place. A mask leads only into plain sub-messages. */
-    static String maskPath(NestedValue place) {
+    /**
+     * Returns the path of the field that holds a place. A mask leads only into plain sub-messages, so a node that is itself a Struct or an
+     * Any has all its fields in the mask.
+     */
+    static List<String> maskPaths(NestedValue place) {
         Deque<FieldDescriptor> fields = new ArrayDeque<>();
-        for (NestedValue part = place; part.above() != null; part = part.above()) {
+        NestedValue part = place;
+        for (NestedValue above = part.above(); above != null; part = above, above = part.above()) {
             FieldDescriptor field = part.field();
             if (field == null || !FieldValues.hasFields(field)) {
                 fields.clear();
@@ -42,6 +49,9 @@ public record FieldUpdate(Message message, FieldMask mask) {
                 fields.push(field);
             }
         }
-        return fields.stream().map(FieldDescriptor::getName).collect(Collectors.joining("."));
+        Descriptor node = Objects.requireNonNull(part.messageType());
+        return JsonCodec.hasFieldsAsMembers(node)
+                ? List.of(fields.stream().map(FieldDescriptor::getName).collect(Collectors.joining(".")))
+                : node.getFields().stream().map(FieldDescriptor::getName).toList();
     }
 }

@@ -16,6 +16,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,9 +43,16 @@ class RetriedEditTest {
     }
 
     private void setSecondWhileAnotherCommits(Adapter other) {
-        Edit edit = new Edit.Update(ADAPTER, new Patch.Assigned(List.of("config.endpoints[1]=mine")));
+        setSecondWhileAnotherCommits(1, other);
+    }
+
+    private void setSecondWhileAnotherCommits(int times, Adapter other) {
+        Edit[] edits = Stream.generate(
+                        () -> new Edit.Update(ADAPTER, new Patch.Assigned(List.of("config.endpoints[1]=mine"))))
+                .limit(times)
+                .toArray(Edit[]::new);
         EditRun run =
-                new EditRun(Write.Edits.of(edit), root.head(), root::schemaOf, new JsonCodec(Network.getDescriptor()));
+                new EditRun(Write.Edits.of(edits), root.head(), root::schemaOf, new JsonCodec(Network.getDescriptor()));
         AtomicBoolean isFirstTry = new AtomicBoolean(true);
         var unused = root.prepare(transaction -> {
                     run.accept(transaction);
@@ -60,6 +68,12 @@ class RetriedEditTest {
         setSecondWhileAnotherCommits(adapter("a", "b", "c", "d"));
 
         assertThat(root.get(ADAPTER)).isEqualTo(adapter("a", "mine", "c", "d"));
+    }
+
+    @Test
+    void manyOfOneNodeAreRefusedAfterAnyChangeOfItSinceItsVersionsAreNotKept() {
+        assertThatThrownBy(() -> setSecondWhileAnotherCommits(9, adapter("a", "b", "c", "d")))
+                .isInstanceOf(ShiftedElementException.class);
     }
 
     @Test

@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lines of {@code diff} and {@code blame} for nested values. */
-class LeafLinesTest {
+/** Differences, blame and edits of nested values in the shell. */
+class NestedValuesTest {
 
     private static final String WEB = "/listeners/web";
 
@@ -74,6 +75,45 @@ class LeafLinesTest {
         assertThat(authors("blame", WEB, "--whole")).containsExactly("name Anna", "routes Ben", "zones Ben");
         assertThat(authors("blame", WEB, "routes[cluster=home]"))
                 .containsExactly("routes[0].match.prefix Anna", "routes[0].cluster Anna");
+    }
+
+    @Test
+    void anUndoThatWasCherryPickedIsTakenBackLikeAnyChange() {
+        String field = "routes[0].cluster";
+        revtree.run("branch", "lab").succeeds();
+        String set = revtree.run("set", WEB, field + "=lab", "--branch", "lab").commit();
+        String undo = revtree.run("undo", WEB, field, "--branch", "lab").out().strip();
+        revtree.run("cherry-pick", set).commit();
+        revtree.run("cherry-pick", undo).commit();
+
+        assertThat(revtree.run("undo", WEB, field).err()).contains("took back 1 change");
+
+        revtree.run("get", WEB, "--field", field).prints("lab");
+    }
+
+    @Test
+    void aPathLeadsIntoANodeThatIsItselfAStruct() {
+        CommandLineRun free = new CommandLineRun(folder.resolve("free"));
+        Path proto = free.file("free.proto", """
+                syntax = "proto3";
+                import "google/protobuf/struct.proto";
+                message Chart { google.protobuf.Struct values = 1; }
+                """);
+        free.run("init", "--schema", proto.toString(), "--root", "Chart", "--child", "Chart.values")
+                .commit();
+        free.runWith("{\"values\": {\"replicas\": 2}}", "import", "-").commit();
+
+        free.run("set", "/values", "image.tag=v1").commit();
+
+        free.run("diff", "main~1").prints("~ /values image: unset -> {\"tag\":\"v1\"}");
+    }
+
+    @Test
+    void pathsIntoListsAreBounded() {
+        Stream<String> appends = Stream.generate(() -> "zones[+]=x").limit(1001);
+
+        revtree.run(Stream.concat(Stream.of("set", WEB), appends).toArray(String[]::new))
+                .fails(1, "at most 1000 paths into lists");
     }
 
     private List<String> authors(String... command) {
