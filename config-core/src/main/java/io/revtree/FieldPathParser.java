@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Parser of one {@link FieldPath}. */
 final class FieldPathParser {
 
-    /** As many levels as JSON can have. */
+    /** The limit is that for the levels of JSON. */
     private static final int STEPS_MAX = 1000;
 
     /** The most characters that an error shows behind the fault, where a long value may follow. */

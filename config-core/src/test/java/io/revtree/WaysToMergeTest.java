@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How deep merges and merge keys reach a tree, and what may change them there. */
+/** The ways by which deep merges and merge keys reach a tree, and change there. */
 class WaysToMergeTest {
 
     private static final String ROUTES = "t.Host.routes";

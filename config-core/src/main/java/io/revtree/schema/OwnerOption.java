@@ -90,10 +90,10 @@ enum OwnerOption {
 
     final int number;
 
-    /** Whether it is a bool in the options of a message; otherwise it is a string in those of a field. */
+    /** True for a bool in the options of a message; false for a string in those of a field. */
     final boolean isSwitch;
 
-    /** Whether a program that does not know the option must not write a tree that has it. */
+    /** True if a program that does not know the option must not write a tree that has it. */
     final boolean isRequired;
 
     OwnerOption(int number, boolean isSwitch, boolean isRequired) {

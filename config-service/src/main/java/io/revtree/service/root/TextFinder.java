@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Search for a text in the keys and leaves of a snapshot's nodes. It reads every node, since values have no index. Thread-safe. */
 final class TextFinder {
 
-    /** How many characters of a value an answer has on each side of the text. */
+    /** The number of characters of a value that an answer has on each side of the text. */
     private static final int CONTEXT = 100;
 
     private final ConfigSnapshot snapshot;
