@@ -11,6 +11,7 @@ module io.revtree {
 
     exports io.revtree;
     exports io.revtree.options;
+    exports io.revtree.spi;
     exports io.revtree.value to
             io.revtree.server,
             io.revtree.service;
