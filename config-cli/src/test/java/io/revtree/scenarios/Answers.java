@@ -115,7 +115,8 @@ final class Answers {
     }
 
     private static String violation(JsonObject violation) {
-        return "! " + place(violation) + ": " + text(violation, "message") + " (" + text(violation, "rule") + ")";
+        return "! " + place(violation) + (violation.has("value") ? " = " + text(violation, "value") : "") + ": "
+                + text(violation, "message") + " (" + text(violation, "rule") + ")";
     }
 
     private static String place(JsonObject finding) {

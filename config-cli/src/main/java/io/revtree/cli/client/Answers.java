@@ -183,11 +183,16 @@ record Answers(Schemas schemas) {
     }
 
     static List<Violation> violations(JsonObject answer) {
-        return list(
-                answer,
-                "violations",
-                each -> new Violation(
-                        text(each, "path"), text(each, "field"), text(each, "rule"), text(each, "message")));
+        return list(answer, "violations", Answers::violation);
+    }
+
+    static Violation violation(JsonObject violation) {
+        return new Violation(
+                text(violation, "path"),
+                text(violation, "field"),
+                text(violation, "rule"),
+                text(violation, "message"),
+                textOrNull(violation, "value"));
     }
 
     /** Reads the changes that an answer shows, and all that would prevent their commit. */

@@ -125,6 +125,7 @@ final class GrpcFaults {
                             refused.violations().stream().map(TreeMessages::violation),
                             whole -> whole.toBuilder()
                                     .setMessage(beginning(whole.getMessage()))
+                                    .clearValue()
                                     .build()));
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             CommitResult present = TreeMessages.result(Outcome.previewed(unexpected.preview(), PRESENT_CHANGES_MAX));

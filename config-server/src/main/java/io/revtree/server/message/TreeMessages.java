@@ -103,6 +103,7 @@ public final class TreeMessages {
                 .setField(violation.field())
                 .setRule(violation.rule())
                 .setMessage(violation.message())
+                .setValue(Objects.requireNonNullElse(violation.value(), ""))
                 .build();
     }
 

@@ -241,14 +241,28 @@ public final class TreeJson {
         out.name("violation_count").value(count);
         out.name("violations").beginArray();
         for (Violation violation : first) {
-            out.beginObject();
-            out.name("path").value(violation.path());
-            out.name("field").value(violation.field());
-            out.name("rule").value(violation.rule());
-            out.name("message").value(violation.message());
-            out.endObject();
+            violation(out, violation);
         }
         out.endArray();
+    }
+
+    /**
+     * Writes a violation. Its value is a text, since a long one is cut short.
+     *
+     * @param out the writer
+     * @param violation the violation
+     * @throws IOException if the writer fails
+     */
+    public static void violation(JsonWriter out, Violation violation) throws IOException {
+        out.beginObject();
+        out.name("path").value(violation.path());
+        out.name("field").value(violation.field());
+        out.name("rule").value(violation.rule());
+        out.name("message").value(violation.message());
+        if (violation.value() != null) {
+            out.name("value").value(violation.value());
+        }
+        out.endObject();
     }
 
     /** Writes a list of texts as a member. */
