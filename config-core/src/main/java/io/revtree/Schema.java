@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,6 +205,34 @@ public final class Schema {
     }
 
     /**
+     * Returns whether rules are on. The schema of a {@link ConfigSnapshot#schema snapshot} tells whether the tree has
+     * rules; that of a program may differ.
+     *
+     * @return true if every commit must satisfy the rules on values, the references and the unique fields
+     */
+    public boolean hasRules() {
+        return tree.hasRules();
+    }
+
+    /**
+     * Returns the fields whose values must be keys of a container.
+     *
+     * @return the path of each container as it was written, by the full name of the field, sorted
+     */
+    public Map<String, String> references() {
+        return Collections.unmodifiableMap(tree.references());
+    }
+
+    /**
+     * Returns the fields whose values differ among the children of one container.
+     *
+     * @return the full names, sorted
+     */
+    public Set<String> uniqueFields() {
+        return Collections.unmodifiableSet(tree.uniqueFields());
+    }
+
+    /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
      * Deep merges and merge keys change only where the other version states them.
@@ -366,6 +395,65 @@ public final class Schema {
          */
         public Builder mergeKey(String field, String key) {
             options = options.withMergeKey(field, key);
+            return this;
+        }
+
+        /**
+         * Switches rules on: every commit must satisfy the annotations of protovalidate, the references and the unique
+         * fields. A tree gets this setting when it is created, or by {@link ConfigBranch#upgradeSchema}. It needs format
+         * version 2, and every writer needs the artifact {@code config-rules}.
+         *
+         * @return this builder
+         */
+        public Builder rules() {
+            return rules(true);
+        }
+
+        /**
+         * Switches rules on or off. A schema that says neither leaves the switch as the tree has it.
+         *
+         * @param isOn false to switch all rules off and to remove references and unique fields, whatever the annotations
+         *     and the tree say
+         * @return this builder
+         */
+        public Builder rules(boolean isOn) {
+            options = options.withRules(prototype.getDescriptorForType().getFullName(), isOn);
+            return this;
+        }
+
+        /**
+         * Requires that the values of a field are keys of a container. It switches {@link #rules() rules} on.
+         *
+         * @param field the full name of a field with strings, integers or enums: one, a list or the values of a map
+         * @param container the path of a container with keys, absolute or relative to the node, such as
+         *     {@code ../../vlans}; empty to remove the rule that the annotation or the tree has
+         * @return this builder
+         */
+        public Builder refersTo(String field, String container) {
+            options = options.withReference(field, container);
+            return this;
+        }
+
+        /**
+         * Requires that no two children of one container have the same value in a field, unless it is unset. It switches
+         * {@link #rules() rules} on.
+         *
+         * @param field the full name of a scalar field
+         * @return this builder
+         */
+        public Builder unique(String field) {
+            return unique(field, true);
+        }
+
+        /**
+         * Makes a field {@link #unique(String) unique} or not. A schema that says neither leaves it as the tree has it.
+         *
+         * @param field the full name of a scalar field
+         * @param isUnique false to remove the rule that the annotation or the tree has
+         * @return this builder
+         */
+        public Builder unique(String field, boolean isUnique) {
+            options = options.withUnique(field, isUnique);
             return this;
         }
 

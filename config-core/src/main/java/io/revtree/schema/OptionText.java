@@ -147,7 +147,8 @@ final class OptionText {
                     option.number == number && OwnerAnnotations.standsIn(option, options) ? option.decode(field) : null;
             if (value != null) {
                 imports.add("revtree/rules.proto");
-                texts.add("(revtree.%s) = %s".formatted(option.protoName(), option.isSwitch ? value : quoted(value)));
+                texts.add("(revtree.%s) = %s"
+                        .formatted(option.protoName(), option.form == OwnerOption.Form.BOOL ? value : quoted(value)));
                 return;
             }
         }

@@ -99,7 +99,9 @@ final class OwnerAnnotations {
 
     /** Returns whether an option extends this kind of options. */
     static boolean standsIn(OwnerOption option, Message options) {
-        return option.isSwitch ? options instanceof MessageOptions : options instanceof FieldOptions;
+        return option.target == OwnerOption.Target.MESSAGE
+                ? options instanceof MessageOptions
+                : options instanceof FieldOptions;
     }
 
     /** Returns options whose extensions are all unknown fields, even if this program knows their declarations. */

@@ -15,14 +15,11 @@ import org.jspecify.annotations.Nullable;
  * they share. A value is a text, and {@link #OFF} switches the option off.
  */
 enum OwnerOption {
-    DEEP_MERGE(7761776, true, true) {
+    DEEP_MERGE(7761776, Target.MESSAGE, Form.BOOL, "deep_merge") {
         @Override
         @Nullable
         String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            String root = types.root().getFullName();
-            return place.getFullName().equals(root)
-                    ? null
-                    : "deep_merge holds for a whole tree; move it to the root message, " + root;
+            return unlessRoot(place, types);
         }
 
         @Override
@@ -32,7 +29,7 @@ enum OwnerOption {
         }
     },
 
-    MERGE_KEY(7761777, false, false) {
+    MERGE_KEY(7761777, Target.FIELD, Form.TEXT, null) {
         @Override
         @Nullable
         String problem(GenericDescriptor place, String value, SchemaTypes types) {
@@ -83,23 +80,96 @@ enum OwnerOption {
             return "~ field %s = %s: merge key is %s; was %s"
                     .formatted(place.getFullName(), ((FieldDescriptor) place).getNumber(), shown(now), shown(was));
         }
+    },
+
+    RULES(7761778, Target.MESSAGE, Form.BOOL, "rules") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor place, String value, SchemaTypes types) {
+            return unlessRoot(place, types);
+        }
+
+        @Override
+        String change(GenericDescriptor place, String was, String now) {
+            return "~ message %s: rules are %s; were %s".formatted(place.getFullName(), shown(now), shown(was));
+        }
+    },
+
+    REFERS_TO(7761779, Target.FIELD, Form.TEXT, "rules") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor place, String value, SchemaTypes types) {
+            FieldDescriptor field = (FieldDescriptor) place;
+            FieldDescriptor key = field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
+            if (types.isRealTime(field)) {
+                return "a REAL_TIME field is never stored; remove its refers_to";
+            }
+            return switch (key.getJavaType()) {
+                case STRING, INT, LONG, ENUM -> ReferencePath.problem(value);
+                default ->
+                    "only strings, integers and enums can refer to a key, but this is %s; remove its refers_to"
+                            .formatted(field.isMapField() ? "a map of " + typeName(key) : kind(field));
+            };
+        }
+
+        @Override
+        String change(GenericDescriptor place, String was, String now) {
+            return "~ field %s = %s: refers_to is %s; was %s"
+                    .formatted(place.getFullName(), ((FieldDescriptor) place).getNumber(), shown(now), shown(was));
+        }
+    },
+
+    UNIQUE(7761780, Target.FIELD, Form.BOOL, "rules") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor place, String value, SchemaTypes types) {
+            FieldDescriptor field = (FieldDescriptor) place;
+            if (field.isRepeated() || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                return "only a single scalar can be unique, but this is %s; remove its unique".formatted(kind(field));
+            }
+            return types.isRealTime(field) ? "a REAL_TIME field is never stored; remove its unique" : null;
+        }
+
+        @Override
+        String change(GenericDescriptor place, String was, String now) {
+            return "~ field %s = %s: unique is %s; was %s"
+                    .formatted(place.getFullName(), ((FieldDescriptor) place).getNumber(), shown(now), shown(was));
+        }
     };
+
+    /** The kind of declaration that has an option. */
+    enum Target {
+        MESSAGE,
+        FIELD
+    }
+
+    /** The type of an option's value. */
+    enum Form {
+        BOOL,
+        TEXT
+    }
 
     static final String OFF = "";
     static final String ON = "true";
 
     final int number;
 
-    /** True for a bool in the options of a message; false for a string in those of a field. */
-    final boolean isSwitch;
+    final Target target;
+    final Form form;
 
-    /** True if a program that does not know the option must not write a tree that has it. */
-    final boolean isRequired;
+    /** The feature that a program must know to write a tree that has the option; null if any program may. */
+    final @Nullable String feature;
 
-    OwnerOption(int number, boolean isSwitch, boolean isRequired) {
+    OwnerOption(int number, Target target, Form form, @Nullable String feature) {
         this.number = number;
-        this.isSwitch = isSwitch;
-        this.isRequired = isRequired;
+        this.target = target;
+        this.form = form;
+        this.feature = feature;
+    }
+
+    /** Returns whether the option is a rule, and holds only while {@link #RULES} is on. */
+    boolean isRule() {
+        return this != RULES && "rules".equals(feature);
     }
 
     /** Returns why the option cannot have a value at a place, with the remedy; null if it can. */
@@ -120,13 +190,13 @@ enum OwnerOption {
 
     /** Returns a value for people. */
     String shown(String value) {
-        return isSwitch ? (value.equals(OFF) ? "off" : "on") : value.equals(OFF) ? "none" : value;
+        return form == Form.BOOL ? (value.equals(OFF) ? "off" : "on") : value.equals(OFF) ? "none" : value;
     }
 
     /** Returns the value that the field with the option's number holds; null if it has none of the option's shape. */
     @Nullable
     String decode(UnknownFieldSet.Field field) {
-        if (isSwitch) {
+        if (form == Form.BOOL) {
             List<Long> values = field.getVarintList();
             return values.isEmpty() ? null : values.get(values.size() - 1) == 0 ? OFF : ON;
         }
@@ -137,11 +207,25 @@ enum OwnerOption {
     /** Returns the field that holds a value other than {@link #OFF}. */
     UnknownFieldSet.Field encode(String value) {
         UnknownFieldSet.Field.Builder field = UnknownFieldSet.Field.newBuilder();
-        return (isSwitch ? field.addVarint(1) : field.addLengthDelimited(ByteString.copyFromUtf8(value))).build();
+        return (form == Form.BOOL ? field.addVarint(1) : field.addLengthDelimited(ByteString.copyFromUtf8(value)))
+                .build();
+    }
+
+    /** Returns the problem of an option for a whole tree that stands at another place than the root; else null. */
+    @Nullable
+    String unlessRoot(GenericDescriptor place, SchemaTypes types) {
+        String root = types.root().getFullName();
+        return place.getFullName().equals(root)
+                ? null
+                : protoName() + " holds for a whole tree; move it to the root message, " + root;
+    }
+
+    private static String typeName(FieldDescriptor field) {
+        return field.getType().name().toLowerCase(Locale.ROOT);
     }
 
     private static String kind(FieldDescriptor field) {
-        String type = field.getType().name().toLowerCase(Locale.ROOT);
+        String type = typeName(field);
         return field.isMapField() ? "a map" : (field.isRepeated() ? "a repeated " : "a single ") + type;
     }
 }

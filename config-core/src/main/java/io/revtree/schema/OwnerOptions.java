@@ -34,7 +34,7 @@ public final class OwnerOptions {
 
         @Nullable
         GenericDescriptor in(SchemaTypes types) {
-            return option.isSwitch ? types.byName().get(name) : types.field(name);
+            return option.target == OwnerOption.Target.MESSAGE ? types.byName().get(name) : types.field(name);
         }
     }
 
@@ -49,13 +49,52 @@ public final class OwnerOptions {
 
     /** Returns these options with deep merges on or off for the root message with a full name. */
     public OwnerOptions withDeepMerge(String root, boolean isOn) {
-        return overlaidBy(
-                new OwnerOptions(Map.of(new Place(OwnerOption.DEEP_MERGE, root), isOn ? OwnerOption.ON : OFF)));
+        return with(OwnerOption.DEEP_MERGE, root, isOn ? OwnerOption.ON : OFF);
     }
 
     /** Returns these options with the merge key of the list with a full name; an empty key removes it. */
     public OwnerOptions withMergeKey(String list, String key) {
-        return overlaidBy(new OwnerOptions(Map.of(new Place(OwnerOption.MERGE_KEY, list), key)));
+        return with(OwnerOption.MERGE_KEY, list, key);
+    }
+
+    /** Returns these options with rules on or off for the root message with a full name. */
+    public OwnerOptions withRules(String root, boolean isOn) {
+        return with(OwnerOption.RULES, root, isOn ? OwnerOption.ON : OFF);
+    }
+
+    /** Returns these options with the container that the field with a full name refers to; an empty path removes it. */
+    public OwnerOptions withReference(String field, String path) {
+        return with(OwnerOption.REFERS_TO, field, path);
+    }
+
+    /** Returns these options with the field of a full name unique or not. */
+    public OwnerOptions withUnique(String field, boolean isUnique) {
+        return with(OwnerOption.UNIQUE, field, isUnique ? OwnerOption.ON : OFF);
+    }
+
+    private OwnerOptions with(OwnerOption option, String name, String value) {
+        return overlaidBy(new OwnerOptions(Map.of(new Place(option, name), value)));
+    }
+
+    /** Returns these options with rules on if they have a reference or a unique field, and do not state the switch. */
+    OwnerOptions withImpliedSwitch(String root) {
+        boolean isImplied = !values.containsKey(new Place(OwnerOption.RULES, root))
+                && (has(OwnerOption.REFERS_TO) || has(OwnerOption.UNIQUE));
+        return isImplied ? withRules(root, true) : this;
+    }
+
+    /** Returns these options without any rule, unless rules are on. */
+    OwnerOptions inForce() {
+        return has(OwnerOption.RULES)
+                ? this
+                : filter((place, value) -> !place.option().isRule());
+    }
+
+    /** Returns whether an option is set at any place. */
+    boolean has(OwnerOption option) {
+        return values.entrySet().stream()
+                .anyMatch(entry ->
+                        entry.getKey().option() == option && !entry.getValue().equals(OFF));
     }
 
     /** Returns the value at a place; {@code OFF} if none is stated. */
@@ -77,9 +116,8 @@ public final class OwnerOptions {
     /** Returns the names of the set options that every writer must know, sorted. */
     List<String> required() {
         return set().values.keySet().stream()
-                .map(Place::option)
-                .filter(option -> option.isRequired)
-                .map(OwnerOption::protoName)
+                .map(place -> place.option().feature)
+                .filter(Objects::nonNull)
                 .distinct()
                 .sorted()
                 .toList();
@@ -87,8 +125,7 @@ public final class OwnerOptions {
 
     /** Returns these options without those that every writer must know, except for the named ones. */
     OwnerOptions requiringOnly(List<String> names) {
-        return filter((place, value) ->
-                !place.option().isRequired || names.contains(place.option().protoName()));
+        return filter((place, value) -> place.option().feature == null || names.contains(place.option().feature));
     }
 
     /** Returns these options without those that are off. */
@@ -130,7 +167,7 @@ public final class OwnerOptions {
             return "its %s is declared, but no field of the schema's files has this name; write it as pkg.Message.field"
                     .formatted(place.option().protoName());
         }
-        boolean isFree = value.equals(OFF) && !place.option().isSwitch;
+        boolean isFree = value.equals(OFF) && place.option().target != OwnerOption.Target.MESSAGE;
         return isFree ? null : place.option().problem(found, value, types);
     }
 

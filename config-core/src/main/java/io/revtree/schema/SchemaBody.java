@@ -55,8 +55,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** Throws {@link UnreadableTreeException} if a required feature is one of a later release. */
     void checkKnown() {
         List<String> unknown = new ArrayList<>(required);
-        unknown.removeAll(
-                Arrays.stream(OwnerOption.values()).map(OwnerOption::protoName).toList());
+        unknown.removeAll(Arrays.stream(OwnerOption.values())
+                .map(option -> option.feature)
+                .toList());
         if (!unknown.isEmpty()) {
             throw new UnreadableTreeException("the stored schema requires " + SchemaProblems.firstOf(unknown)
                     + ", which this release does not have; use a newer version of the program");

@@ -36,6 +36,10 @@ record SchemaTypes(Descriptor root, Map<String, Descriptor> byName, Map<String, 
         return key != null && !key.isEmpty();
     }
 
+    boolean isChild(FieldDescriptor field) {
+        return Annotations.childKey(declared(field)) != null && !isRealTime(field);
+    }
+
     boolean isRealTime(FieldDescriptor field) {
         return Annotations.role(Annotations.access(declared(field))) == FieldRole.REAL_TIME;
     }

@@ -10,13 +10,16 @@ import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
 import io.revtree.SchemaMismatchException;
+import io.revtree.spi.RuleCompiler;
 import io.revtree.wire.Canonical;
 import io.revtree.wire.DeepTypes;
 import io.revtree.wire.FieldRole;
 import io.revtree.wire.MessageShape;
 import io.revtree.wire.Shapes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,8 +28,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The compiled schema of a tree, with the form in which it is stored. Immutable. */
@@ -42,6 +48,7 @@ public final class TreeSchema {
     private final SchemaTypes types;
     private final OwnerOptions options;
     private final boolean isDeepMerge;
+    private final boolean hasRules;
     private final DeepTypes deepTypes = new DeepMergeTypes(this);
 
     /** The numbers of the merge keys, by the full name of a message and the number of its list. */
@@ -56,6 +63,7 @@ public final class TreeSchema {
         this.types = types;
         this.options = options;
         this.isDeepMerge = !options.of(OwnerOption.DEEP_MERGE).isEmpty();
+        this.hasRules = options.has(OwnerOption.RULES);
         addMergeKeys(options, types);
         byte[] files =
                 canonical(anyTypes.addTo(imported, root.descriptor().getFile().getName()));
@@ -86,7 +94,7 @@ public final class TreeSchema {
         SchemaTypes types = new SchemaTypes(
                 root.descriptor(), anyTypes.with(root.descriptor().getFile()), SchemaFiles.messages(imported));
         OwnerOptions annotated = OwnerAnnotations.read(imported, anyTypes.files());
-        OwnerOptions wanted = options.apply(annotated, types);
+        OwnerOptions wanted = options.apply(annotated, types).inForce();
         if (wanted.set().equals(annotated)) {
             return new TreeSchema(root, imported, anyTypes, types, wanted);
         }
@@ -119,7 +127,12 @@ public final class TreeSchema {
      */
     public static TreeSchema compile(Message prototype, Declarations declarations, FileDescriptorSet further) {
         return compile(
-                prototype, declarations, further, (annotated, types) -> annotated.overlaidBy(declarations.options()));
+                prototype,
+                declarations,
+                further,
+                (annotated, types) -> annotated
+                        .overlaidBy(declarations.options())
+                        .withImpliedSwitch(types.root().getFullName()));
     }
 
     /** @param options makes the options of the schema from those that the files state */
@@ -222,6 +235,48 @@ public final class TreeSchema {
     /** Returns the merge keys by the full names of their lists. */
     public SortedMap<String, String> mergeKeys() {
         return options.of(OwnerOption.MERGE_KEY);
+    }
+
+    /** Returns whether rules are on. */
+    public boolean hasRules() {
+        return hasRules;
+    }
+
+    /** Returns the paths of {@code refers_to} as they were written, by the full names of their fields. */
+    public SortedMap<String, String> references() {
+        return options.of(OwnerOption.REFERS_TO);
+    }
+
+    /** Returns the full names of the unique fields. */
+    public SortedSet<String> uniqueFields() {
+        return new TreeSet<>(options.of(OwnerOption.UNIQUE).keySet());
+    }
+
+    /** Returns whether every tree has the same violations by both schemas. It returns false in doubt. */
+    public boolean hasSameRulesAs(TreeSchema other) {
+        return (!hasRules && !other.hasRules) || Arrays.equals(storedBody, other.storedBody);
+    }
+
+    /** Returns the schema as a compiler of rules on values takes it. */
+    public RuleCompiler.Source ruleSource() {
+        Set<String> nodeTypes = new TreeSet<>(Set.of(root.fullName()));
+        Set<String> childFields = new TreeSet<>();
+        Deque<NodeType> open = new ArrayDeque<>(List.of(root));
+        while (!open.isEmpty()) {
+            NodeType type = open.remove();
+            for (ChildField child : type.children()) {
+                childFields.add(type.fullName() + "." + child.name());
+                if (nodeTypes.add(child.type().fullName())) {
+                    open.add(child.type());
+                }
+            }
+        }
+        Set<String> unstored = types.byName().values().stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(types::isRealTime)
+                .map(FieldDescriptor::getFullName)
+                .collect(Collectors.toSet());
+        return new RuleCompiler.Source(files(), root.fullName(), nodeTypes, childFields, unstored);
     }
 
     /** Makes {@link #mergeKey} answer for a program whose messages have other names, before anyone else sees this schema. */
@@ -377,7 +432,9 @@ public final class TreeSchema {
 
     /** Returns this schema with other options; this one if the same are set. */
     private TreeSchema with(OwnerOptions wanted) {
-        return wanted.set().equals(options.set()) ? this : of(root, imported, anyTypes, (annotated, same) -> wanted);
+        return wanted.inForce().set().equals(options.set())
+                ? this
+                : of(root, imported, anyTypes, (annotated, same) -> wanted);
     }
 
     /** Returns this schema with the types for an Any that only the other one has; this one if there are none. */
