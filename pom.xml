@@ -44,6 +44,7 @@
     <module>store-etcd</module>
     <module>store-http</module>
     <module>config-core</module>
+    <module>config-rules</module>
     <module>examples</module>
     <module>config-service</module>
     <module>config-server</module>
@@ -66,6 +67,8 @@
     <!-- The newest one of which a webjar is to be had. -->
     <version.ace>1.41.0</version.ace>
     <version.cassandra-driver>4.19.4</version.cassandra-driver>
+    <!-- The one that protovalidate is built with, as is RE2/J. -->
+    <version.cel>0.14.0</version.cel>
     <version.commons-pool2>2.13.1</version.commons-pool2>
     <version.consul-client>1.12.1</version.consul-client>
     <version.errorprone-annotations>2.48.0</version.errorprone-annotations>
@@ -87,9 +90,12 @@
     <version.netty>4.2.20.Final</version.netty>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.36.2</version.protobuf>
+    <version.protovalidate>1.3.0</version.protovalidate>
+    <version.re2j>1.8</version.re2j>
     <version.reactive-streams>1.0.4</version.reactive-streams>
     <version.rocksdb>11.8.1</version.rocksdb>
     <version.slf4j>2.0.20</version.slf4j>
+    <version.snakeyaml>2.7</version.snakeyaml>
     <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <version.spring-boot-3>3.5.16</version.spring-boot-3>
     <version.spring-boot-4>4.2.0</version.spring-boot-4>
@@ -105,7 +111,6 @@
     <version.jmh>1.37</version.jmh>
     <version.jqwik>1.10.1</version.jqwik>
     <version.junit>6.1.3</version.junit>
-    <version.snakeyaml>2.7</version.snakeyaml>
     <version.selenium>4.53.0</version.selenium>
     <version.swagger-parser>2.1.49</version.swagger-parser>
     <version.testcontainers>2.0.5</version.testcontainers>
@@ -261,6 +266,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-rules</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>revtree-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -322,6 +332,21 @@
         <version>${version.grpc}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>build.buf</groupId>
+        <artifactId>protovalidate</artifactId>
+        <version>${version.protovalidate}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.cel</groupId>
+        <artifactId>cel</artifactId>
+        <version>${version.cel}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${version.re2j}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>config-service</artifactId>
     </dependency>
     <dependency>

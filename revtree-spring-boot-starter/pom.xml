@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
     </dependency>
     <dependency>

@@ -30,6 +30,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-rules</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>config-persistence-api</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,139 @@
+package io.revtree.protovalidate;
+
+import build.buf.protovalidate.Validator;
+import build.buf.validate.Rule;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import io.revtree.spi.NodeRules.Breach;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rule in CEL that counts children. It is rewritten to read numbers, so its cost does not grow with them:
+ *
+ * <pre>
+ * size(this.ports) &lt;= this.slots     becomes     this.size_3 &lt;= this.own.slots
+ * </pre>
+ *
+ * The new {@code this} is a message with the node's own fields and with the size and presence of its child fields.
+ */
+final class CountingRule {
+
+    private static final String OWN = "own";
+
+    private final Descriptor counts;
+    private final List<FieldDescriptor> counted;
+    private final Probe probe;
+
+    private CountingRule(
+            Rule rule,
+            Expression rewritten,
+            Descriptor node,
+            Set<FieldDescriptor> counted,
+            Supplier<Validator> validator) {
+        this.counted = List.copyOf(counted);
+        DescriptorProto.Builder type = DescriptorProto.newBuilder().setName("Counts");
+        add(type, OWN, Probe.messageField(node));
+        for (FieldDescriptor field : counted) {
+            add(
+                    type,
+                    name("size", field),
+                    FieldDescriptorProto.newBuilder().setType(FieldDescriptorProto.Type.TYPE_INT64));
+            add(
+                    type,
+                    name("has", field),
+                    FieldDescriptorProto.newBuilder().setType(FieldDescriptorProto.Type.TYPE_BOOL));
+        }
+        counts = Probe.declare(type, List.of(node.getFile()));
+        String message =
+                rule.getMessage().isEmpty() ? "\"" + rule.getExpression() + "\" returned false" : rule.getMessage();
+        Rule counting = rule.toBuilder()
+                .setExpression(rewritten.text())
+                .setMessage(message)
+                .build();
+        probe = Probe.of(counts, counting, validator).compiled();
+    }
+
+    private static void add(DescriptorProto.Builder type, String name, FieldDescriptorProto.Builder field) {
+        type.addField(field.setName(name).setNumber(type.getFieldCount() + 1));
+    }
+
+    private static String name(String function, FieldDescriptor field) {
+        return function + "_" + field.getNumber();
+    }
+
+    /**
+     * Returns the rule of a message that is a node with children, or null if it reads own fields only.
+     *
+     * @throws Unenforceable if it reads more of children than their number
+     */
+    static @Nullable CountingRule ofMessage(
+            Rule rule, Descriptor node, Set<FieldDescriptor> children, Supplier<Validator> validator) {
+        Expression expression = new Expression(rule);
+        Set<FieldDescriptor> counted = new LinkedHashSet<>();
+        for (Expression.Use use : expression.uses()) {
+            if (use.field() == null) {
+                throw new Unenforceable(
+                        "rule %s uses this as a whole, which has children; name its fields".formatted(rule.getId()));
+            }
+            FieldDescriptor field = node.findFieldByName(use.field());
+            if (field == null || !children.contains(field)) {
+                Expression.replace(use.self(), OWN);
+            } else if (use.function().equals("size") || use.function().equals("has")) {
+                Expression.replace(use.call(), name(use.function(), field));
+                counted.add(field);
+            } else {
+                throw readsChildren(rule, field, "size(this.%1$s) and has(this.%1$s)".formatted(field.getName()));
+            }
+        }
+        return counted.isEmpty() ? null : new CountingRule(rule, expression, node, counted, validator);
+    }
+
+    /**
+     * Returns the rule of a child field.
+     *
+     * @throws Unenforceable if it reads more of the children than their number
+     */
+    static CountingRule ofField(Rule rule, FieldDescriptor field, Supplier<Validator> validator) {
+        Expression expression = new Expression(rule);
+        for (Expression.Use use : expression.uses()) {
+            if (use.field() != null || !use.function().equals("size")) {
+                throw readsChildren(rule, field, field.isRepeated() ? "size(this)" : "required");
+            }
+            Expression.replace(use.call(), name("size", field));
+        }
+        return new CountingRule(rule, expression, field.getContainingType(), Set.of(field), validator);
+    }
+
+    private static Unenforceable readsChildren(Rule rule, FieldDescriptor field, String allowed) {
+        return new Unenforceable("rule %s reads the children in %s; use only %s, or put the rule on %s"
+                .formatted(
+                        rule.getId(),
+                        field.getName(),
+                        allowed,
+                        field.getMessageType().getFullName()));
+    }
+
+    /** Returns the child fields that the rule reads. */
+    List<FieldDescriptor> counted() {
+        return counted;
+    }
+
+    List<Breach> judge(Subject node, Place place) {
+        DynamicMessage.Builder value = DynamicMessage.newBuilder(counts);
+        int number = 1;
+        value.setField(counts.findFieldByNumber(number++), node.message());
+        for (FieldDescriptor field : counted) {
+            long count = node.count(field);
+            value.setField(counts.findFieldByNumber(number++), count);
+            value.setField(counts.findFieldByNumber(number++), count > 0);
+        }
+        return probe.judge(value.buildPartial(), place);
+    }
+}

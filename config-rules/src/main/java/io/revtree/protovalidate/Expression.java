@@ -1,0 +1,177 @@
+package io.revtree.protovalidate;
+
+import build.buf.validate.Rule;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import dev.cel.common.CelMutableAst;
+import dev.cel.common.CelValidationException;
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr.ExprKind.Kind;
+import dev.cel.common.ast.CelMutableExpr;
+import dev.cel.common.ast.CelMutableExpr.CelMutableCall;
+import dev.cel.common.ast.CelMutableExpr.CelMutableSelect;
+import dev.cel.common.navigation.CelNavigableMutableExpr;
+import dev.cel.parser.CelParser;
+import dev.cel.parser.CelParserFactory;
+import dev.cel.parser.CelUnparserFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The syntax of a rule in CEL, to find what it reads and to replace parts of it. Macros stay calls, so that
+ * {@code has(this.x)} can be found and printed again. Not thread-safe.
+ */
+final class Expression {
+
+    private static final CelParser PARSER =
+            CelParserFactory.standardCelParserBuilder().build();
+
+    /** The macros whose first argument declares a variable. */
+    private static final Set<String> LOOPS = Set.of("all", "exists", "exists_one", "filter", "map");
+
+    /**
+     * One occurrence of {@code this}.
+     *
+     * @param self the name itself
+     * @param field the field that is selected from it; null if it is used as a whole
+     * @param function the name of the call that has the field, or else {@code this}, as its only operand; or empty
+     * @param call that call; meaningless without a function
+     */
+    record Use(CelMutableExpr self, @Nullable String field, String function, CelMutableExpr call) {}
+
+    private final CelMutableAst syntax;
+
+    /** Parses an expression, and refuses a malformed regular expression in it. */
+    Expression(Rule rule) {
+        try {
+            syntax = CelMutableAst.fromCelAst(PARSER.parse(rule.getExpression()).getAst());
+        } catch (CelValidationException e) {
+            throw new Unenforceable(
+                    "Failed to compile expression %s: %s; correct the rule".formatted(rule.getId(), Probe.oneLine(e)));
+        }
+        lastTexts("matches").forEach(Expression::checkPattern);
+    }
+
+    /** Refuses a malformed regular expression, which the library only notices when it meets a value. */
+    static void checkPattern(String pattern) {
+        try {
+            Pattern.compile(pattern);
+        } catch (PatternSyntaxException e) {
+            throw new Unenforceable(e.getMessage() + "; write the pattern in the syntax of RE2");
+        }
+    }
+
+    private Stream<CelNavigableMutableExpr> nodes(Kind kind) {
+        return CelNavigableMutableExpr.fromExpr(syntax.expr()).allNodes().filter(node -> node.getKind() == kind);
+    }
+
+    /** Returns the literal texts that are the last argument of a function. */
+    private Stream<String> lastTexts(String function) {
+        return nodes(Kind.CALL)
+                .map(node -> node.expr().call())
+                .filter(call -> call.function().equals(function) && !call.args().isEmpty())
+                .map(call -> call.args().get(call.args().size() - 1))
+                .filter(last ->
+                        last.getKind() == Kind.CONSTANT && last.constant().getKind() == CelConstant.Kind.STRING_VALUE)
+                .map(last -> last.constant().stringValue());
+    }
+
+    /** Returns all occurrences of {@code this}, from left to right. */
+    List<Use> uses() {
+        return nodes(Kind.IDENT).filter(Expression::isThis).map(Expression::use).toList();
+    }
+
+    private static Use use(CelNavigableMutableExpr self) {
+        Optional<CelNavigableMutableExpr> selection = self.parent().filter(parent -> parent.getKind() == Kind.SELECT);
+        CelMutableExpr around = selection.orElse(self).parent().orElse(self).expr();
+        boolean isOnlyOperand = around.getKind() == Kind.CALL
+                && around.call().args().size() + (around.call().target().isPresent() ? 1 : 0) == 1;
+        return new Use(
+                self.expr(),
+                selection.map(node -> node.expr().select().field()).orElse(null),
+                isOnlyOperand ? around.call().function() : "",
+                around);
+    }
+
+    /** Returns whether a node is the value that the rule judges, and not a loop's variable of the same name. */
+    private static boolean isThis(CelNavigableMutableExpr node) {
+        if (node.getKind() == Kind.IDENT && node.expr().ident().name().equals(".this")) {
+            return true;
+        }
+        if (!isNamedThis(node.expr())) {
+            return false;
+        }
+        for (CelNavigableMutableExpr inner = node;
+                inner.parent().isPresent();
+                inner = inner.parent().get()) {
+            CelMutableExpr outer = inner.parent().get().expr();
+            if (outer.getKind() == Kind.CALL && declaresThis(outer.call(), inner.id())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean declaresThis(CelMutableCall call, long operand) {
+        return LOOPS.contains(call.function())
+                && call.target().filter(range -> range.id() != operand).isPresent()
+                && !call.args().isEmpty()
+                && isNamedThis(call.args().get(0));
+    }
+
+    private static boolean isNamedThis(CelMutableExpr node) {
+        return node.getKind() == Kind.IDENT && node.ident().name().equals("this");
+    }
+
+    /**
+     * Returns one of some fields that the expression reads, or null. Outside of chains such as {@code this.a.b}, as in
+     * a loop, types are not known, and a field's name is enough.
+     *
+     * @param self the type of {@code this}; null if it is not a message
+     */
+    @Nullable
+    FieldDescriptor firstRead(List<FieldDescriptor> fields, @Nullable Descriptor self) {
+        Stream<FieldDescriptor> selected = nodes(Kind.SELECT).flatMap(node -> {
+            Descriptor owner = typeOf(operandOf(node), self);
+            return named(fields, node.expr().select().field())
+                    .filter(field -> owner == null || field.getContainingType().equals(owner));
+        });
+        return Stream.concat(selected, lastTexts("getField").flatMap(name -> named(fields, name)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Stream<FieldDescriptor> named(List<FieldDescriptor> fields, String name) {
+        return fields.stream().filter(field -> field.getName().equals(name));
+    }
+
+    private static CelNavigableMutableExpr operandOf(CelNavigableMutableExpr selection) {
+        return selection.children().findFirst().orElseThrow();
+    }
+
+    private static @Nullable Descriptor typeOf(CelNavigableMutableExpr node, @Nullable Descriptor self) {
+        if (node.getKind() != Kind.SELECT) {
+            return isThis(node) ? self : null;
+        }
+        Descriptor owner = typeOf(operandOf(node), self);
+        FieldDescriptor field = owner == null
+                ? null
+                : owner.findFieldByName(node.expr().select().field());
+        return field == null || field.isRepeated() ? null : BareTypes.heldBy(field);
+    }
+
+    /** Replaces a part of an expression by a field of {@code this}. */
+    static void replace(CelMutableExpr part, String field) {
+        part.setSelect(CelMutableSelect.create(CelMutableExpr.ofIdent(".this"), field));
+    }
+
+    /** Returns the expression with its replacements. */
+    String text() {
+        return CelUnparserFactory.newUnparser().unparse(syntax.toParsedAst());
+    }
+}

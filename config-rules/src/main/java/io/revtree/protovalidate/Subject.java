@@ -1,0 +1,34 @@
+package io.revtree.protovalidate;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.util.Set;
+import java.util.function.IntToLongFunction;
+
+/**
+ * A message that is being checked.
+ *
+ * @param message its own fields
+ * @param place its position in the node
+ * @param childFields the fields whose values are nodes, and so are not in {@code message}; none inside a node
+ * @param children returns the number of children in such a field, by the field's number
+ */
+record Subject(Message message, Place place, Set<FieldDescriptor> childFields, IntToLongFunction children) {
+
+    /** Returns a message inside a node. */
+    static Subject plain(Message message, Place place) {
+        return new Subject(message, place, Set.of(), number -> 0);
+    }
+
+    long count(FieldDescriptor childField) {
+        return children.applyAsLong(childField.getNumber());
+    }
+
+    /** Returns whether a field would be set in the whole message. */
+    boolean has(FieldDescriptor field) {
+        if (childFields.contains(field)) {
+            return count(field) > 0;
+        }
+        return field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : message.hasField(field);
+    }
+}
