@@ -24,4 +24,6 @@ module io.revtree {
     exports io.revtree.schema to
             io.revtree.server,
             io.revtree.service;
+
+    uses io.revtree.spi.RuleCompiler;
 }

@@ -1,24 +1,31 @@
 package io.revtree;
 
 import io.revtree.history.CommitInfo;
+import io.revtree.history.CommitInfo.Leniency;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of commits: their author, their message, the change that they must make, and whether their edits are strict.
+ * Options of commits: their author, their message, the change that they must make, and how strictly they are judged.
  * {@link ConfigBranch#with} returns a branch whose commits have them. Immutable.
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null);
+    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null, Leniency.NONE);
 
     private final @Nullable String author;
     private final @Nullable String message;
     private final boolean strict;
     private final @Nullable ChangeId expected;
+    private final Leniency leniency;
 
     private CommitOptions(
-            @Nullable String author, @Nullable String message, boolean strict, @Nullable ChangeId expected) {
+            @Nullable String author,
+            @Nullable String message,
+            boolean strict,
+            @Nullable ChangeId expected,
+            Leniency leniency) {
+        this.leniency = leniency;
         this.strict = strict;
         this.author = author;
         this.message = message;
@@ -42,7 +49,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the name is too long
      */
     public CommitOptions author(String name) {
-        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict, expected);
+        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict, expected, leniency);
     }
 
     /**
@@ -53,7 +60,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the text is too long
      */
     public CommitOptions message(String text) {
-        return new CommitOptions(author, CommitInfo.checkMessage(text), strict, expected);
+        return new CommitOptions(author, CommitInfo.checkMessage(text), strict, expected, leniency);
     }
 
     /**
@@ -63,7 +70,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true, expected);
+        return new CommitOptions(author, message, true, expected, leniency);
     }
 
     /**
@@ -74,7 +81,36 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions expect(ChangeId change) {
-        return new CommitOptions(author, message, strict, Objects.requireNonNull(change, ChangeId.ABSENT));
+        return new CommitOptions(author, message, strict, Objects.requireNonNull(change, ChangeId.ABSENT), leniency);
+    }
+
+    /**
+     * Returns these options with the tree's rules refusing nothing, for an emergency. The first line of each message
+     * then ends in {@code (rules ignored)}. A program's own {@link CommitCheck checks} still hold.
+     *
+     * @return the changed options
+     */
+    public CommitOptions ignoreRules() {
+        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES);
+    }
+
+    /**
+     * Returns these options with new rules accepting the data that the branch already has. Without this, a commit that
+     * changes rules is refused if that data violates them: an {@link ConfigBranch#upgradeSchema upgrade of the schema},
+     * a merge, or the first commit of a program with new fields.
+     *
+     * @return the changed options
+     */
+    public CommitOptions keepViolations() {
+        return new CommitOptions(author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS));
+    }
+
+    private Leniency atLeast(Leniency other) {
+        return leniency.compareTo(other) < 0 ? other : leniency;
+    }
+
+    Leniency leniency() {
+        return leniency;
     }
 
     @Nullable
@@ -87,8 +123,9 @@ public final class CommitOptions {
         return new CommitInfo(
                 TransactionId.random(),
                 authorOr(defaultAuthor),
-                message == null ? CommitInfo.checkMessage(defaultMessage) : message,
-                expected);
+                leniency.noteIn(message == null ? CommitInfo.checkMessage(defaultMessage) : message),
+                expected,
+                leniency);
     }
 
     boolean isStrict() {
@@ -110,7 +147,8 @@ public final class CommitOptions {
                 author == null ? others.author : author,
                 message == null ? others.message : message,
                 strict || others.strict,
-                expected == null ? others.expected : expected);
+                expected == null ? others.expected : expected,
+                atLeast(others.leniency));
     }
 
     /** Returns what is set, for logs. */

@@ -398,6 +398,20 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
+     * Gives a child of a container another key, and changes all references to it in the same commit. The nodes below it
+     * move along, and so does a node whose own key is such a reference. READ_ONLY does not stop it.
+     *
+     * @param path the path of the child
+     * @param newPath its path with the new key
+     * @throws NodeNotFoundException if there is no such child
+     * @throws DuplicateKeyException if the new key exists
+     * @throws InvalidPathException if the paths are not in one container with keys
+     */
+    public void move(String path, String newPath) {
+        transactVoid(transaction -> transaction.move(path, newPath));
+    }
+
+    /**
      * Undoes the change of one commit, as a new commit. For a merge, it undoes everything that the merge brought to its
      * first parent. The merged commits still count as merged, so merging them again brings nothing.
      *

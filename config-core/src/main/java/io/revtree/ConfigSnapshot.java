@@ -8,10 +8,12 @@ import io.revtree.log.Blame;
 import io.revtree.log.LogSearch;
 import io.revtree.log.PathLog;
 import io.revtree.repository.Repository;
+import io.revtree.rules.RuledState;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import io.revtree.value.ValueTypes;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -248,6 +250,60 @@ public final class ConfigSnapshot extends AbstractConfigView {
     private List<LeafOrigin> leafBlame(String path, FieldPath field, boolean isFirstParent) {
         ValueTypes types = new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey);
         return new Blame(upToDate(), index, absolute(path), isFirstParent).ofLeaves(commit, tree, types, field);
+    }
+
+    /**
+     * Checks the whole state by the rules of its schema. This finds old violations, which stop no commit. The checks of
+     * a program are not called.
+     *
+     * @param out gets all violations in this thread, in path order; none if the schema has no rules
+     * @throws SchemaMismatchException if the schema has rules, and the program lacks {@code config-rules}
+     */
+    public void checkRules(Violations out) {
+        Violations unused = reading(() -> {
+            ruled().check(out);
+            return out;
+        });
+    }
+
+    /**
+     * Returns the references to a node and to all nodes below it. The first call of a process reads all nodes that can
+     * have references.
+     *
+     * @param path the path of a node, whether it exists or not, or of a container
+     * @return the references, ordered by target and then by referring node; the stream is lazy
+     * @throws NodeNotFoundException if the schema does not know the path
+     */
+    public Stream<Reference> referencesTo(String path) {
+        return steps(() -> ruled().referencesTo(absolute(path)));
+    }
+
+    /**
+     * Returns the references in the own fields of a node.
+     *
+     * @param path the path of the node
+     * @return the references; none if the node does not exist
+     * @throws NodeNotFoundException if the schema does not know the path
+     * @throws TypeMismatchException if the path names a container
+     */
+    public List<Reference> referencesFrom(String path) {
+        return reading(() -> ruled().referencesFrom(absolute(path)));
+    }
+
+    /**
+     * Returns the containers whose keys the references of a node can name, as an editor offers them.
+     *
+     * @param path the path of the node, whether it exists or not
+     * @return the absolute paths of the containers, by the full names of the fields with {@code refers_to}
+     * @throws NodeNotFoundException if the schema does not know the path
+     * @throws TypeMismatchException if the path names a container
+     */
+    public Map<String, String> referredContainers(String path) {
+        return reading(() -> ruled().referredContainers(absolute(path)));
+    }
+
+    private RuledState ruled() {
+        return repository.checks().rules().state(commit.schema(), tree, tree, "");
     }
 
     /** Returns the repository after reading which commits other processes pruned. */

@@ -15,6 +15,7 @@ import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
+import io.revtree.rules.RuledState;
 import io.revtree.tree.Node;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
@@ -22,10 +23,12 @@ import io.revtree.tree.TreeDiff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,11 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** The only change that may land; null for any. */
     private @Nullable ChangeId expectedChange;
+
+    private CommitInfo.Leniency leniency = CommitInfo.Leniency.NONE;
+
+    /** The old paths of moved nodes. A reference to one that others add meanwhile is a conflict. */
+    private final List<ConfigPath> moved = new ArrayList<>();
 
     /** True if this transaction belongs to a preview, and must not be committed. */
     private boolean forPreview;
@@ -129,6 +137,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         this.author = options.authorOr(author);
         this.message = options.message();
         this.expectedChange = options.expected();
+        this.leniency = options.leniency();
     }
 
     private ConfigTransaction(
@@ -239,6 +248,34 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /**
+     * Gives a child of a container another key, as {@link ConfigBranch#move} does. A reference to the old key that others
+     * commit meanwhile is a conflict.
+     *
+     * @param path the path of the child
+     * @param newPath its path with the new key
+     * @throws NodeNotFoundException if there is no such child
+     * @throws DuplicateKeyException if the new key exists
+     * @throws InvalidPathException if the paths are not in one container with keys
+     */
+    public void move(String path, String newPath) {
+        ConfigPath from = absolute(path);
+        ConfigPath to = absolute(newPath);
+        make(
+                new EditDescription("move " + from + " to", to),
+                tree -> linkedState(tree).moving(from, to).applyTo(tree.seal()));
+        moved.add(tree().spelled(from));
+    }
+
+    /** Returns a tree that is near the branch's head, as the rules of the next commit see it. */
+    private RuledState linkedState(Tree tree) {
+        BranchHead head = branch.head();
+        return repository
+                .checks()
+                .rules()
+                .state(repository.schemas().next(head.commit().schema()), tree, head.tree(), branch.name());
+    }
+
+    /**
      * Makes the commit depend on a value that was read. If others change anything at the path or below it before this
      * transaction is committed, that is a conflict.
      *
@@ -329,7 +366,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 return HookedAttempt.preview(
                         branch, info(), head, new BranchUpdate.Change(next), began.seenUntil(edited));
             } catch (RejectedChangeException veto) {
-                if (!repository.checks().isEmpty()) {
+                if (repository.checks().holdFor(head.commit().schema())) {
                     throw veto;
                 }
                 // Programs without checks rely on the veto coming from the commit alone.
@@ -442,7 +479,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private CommitInfo info() {
-        return new CommitInfo(worktree.id(), author, message == null ? summary.message() : message, expectedChange);
+        return new CommitInfo(
+                worktree.id(),
+                author,
+                leniency.noteIn(message == null ? summary.message() : message),
+                expectedChange,
+                leniency);
     }
 
     /** Makes this a transaction that cannot be committed. */
@@ -513,6 +555,15 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 Message before = message(began.tree(), path);
                 changedConditions.add(new Conflict(path.toString(), "", before, message(now, path), before));
             }
+        }
+        for (ConfigPath path : moved) {
+            Set<Reference> known = linkedState(began.tree()).referencesTo(path).collect(Collectors.toSet());
+            linkedState(now)
+                    .referencesTo(path)
+                    .filter(added -> !known.contains(added) && added.target().equals(path.toString()))
+                    .findFirst()
+                    .ifPresent(added -> changedConditions.add(
+                            new Conflict(path.toString(), "", message(began.tree(), path), message(now, path), null)));
         }
         for (ConfigPath path : worktree.decided()) {
             if (!now.isOwnSameAt(path, began.tree())) {

@@ -3,7 +3,7 @@ package io.revtree;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Thrown when {@link CommitCheck checks} report violations of a commit. Nothing was committed. */
+/** Thrown when the rules of a tree or {@link CommitCheck checks} refuse a commit. Nothing was committed. */
 public final class RuleViolationException extends ConfigException {
 
     private static final long serialVersionUID = 1L;
@@ -12,6 +12,7 @@ public final class RuleViolationException extends ConfigException {
 
     private final transient List<Violation> violations;
     private final long count;
+    private final String remedy;
 
     /**
      * Creates the exception.
@@ -20,7 +21,19 @@ public final class RuleViolationException extends ConfigException {
      * @param count the number of all violations
      */
     public RuleViolationException(List<Violation> violations, long count) {
-        super(null, describe(violations, count));
+        this(violations, count, "");
+    }
+
+    /**
+     * Creates the exception with a remedy for all violations.
+     *
+     * @param violations the first violations, at least one
+     * @param count the number of all violations
+     * @param remedy the end of the message; empty for none
+     */
+    public RuleViolationException(List<Violation> violations, long count, String remedy) {
+        super(null, describe(violations, count) + (remedy.isEmpty() ? "" : "; " + remedy));
+        this.remedy = remedy;
         this.violations = List.copyOf(violations);
         this.count = count;
     }
@@ -41,6 +54,15 @@ public final class RuleViolationException extends ConfigException {
      */
     public long violationCount() {
         return count;
+    }
+
+    /**
+     * Returns the advice that holds for all violations, as for data that new rules refuse.
+     *
+     * @return the advice; empty if there is none
+     */
+    public String remedy() {
+        return remedy;
     }
 
     /** Returns the path of the first violation. */

@@ -31,6 +31,7 @@ class PackageOrderTest {
             "io.revtree.prolly",
             "io.revtree.tree",
             "io.revtree.merge",
+            "io.revtree.rules",
             "io.revtree.hooks",
             "io.revtree.history",
             "io.revtree.gate",

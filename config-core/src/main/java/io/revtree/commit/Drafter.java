@@ -77,13 +77,13 @@ final class Drafter {
     /** Returns the result that an update of a head would have at the gate. */
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         return repository.reading(
-                base.commit(), () -> gate.preview(candidate(base, info, settle(base, allowed(wanted)))));
+                base.commit(), () -> gate.preview(candidate(base, info, settle(base, allowed(base, wanted)))));
     }
 
     private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
-        BranchUpdate update = allowed(wanted);
+        BranchUpdate update = allowed(base, wanted);
         Settled next = settle(base, update);
-        if (!gate.isOpenTo(info)) {
+        if (!gate.isOpenTo(info, next.schema())) {
             gate.pass(candidate(base, info, next));
         }
         if (!next.moves()) {
@@ -97,10 +97,11 @@ final class Drafter {
                 : commit(base, info, next, update instanceof BranchUpdate.Merge merge ? merge.merged() : null);
     }
 
-    /** Makes a merge of a fast-forward if there are checks: listeners would get each unchecked commit on its way. */
-    private BranchUpdate allowed(BranchUpdate update) {
-        return update instanceof BranchUpdate.FastForward
-                        && !repository.checks().isEmpty()
+    /** Makes a merge of a fast-forward if there are rules or checks: listeners would get each unchecked commit on its way. */
+    private BranchUpdate allowed(BranchHead base, BranchUpdate update) {
+        return update instanceof BranchUpdate.FastForward forward
+                        && (repository.checks().holdFor(base.commit().schema())
+                                || repository.checks().holdFor(forward.to().schema()))
                 ? update.with(update.tree())
                 : update;
     }

@@ -3,13 +3,20 @@ package io.revtree.gate;
 import io.revtree.RejectedChangeException;
 import io.revtree.hooks.Hooks;
 import io.revtree.hooks.TimeLimit;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Tree;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The ordered list of checks of an open tree, with the limits that hold for code of the user. Thread-safe. */
+/**
+ * The checks of an open tree: its rules, and then those of the program, in their order and with the limits that hold for
+ * code of the user. Thread-safe.
+ */
 public final class Checks {
 
+    private final RuleBook rules;
     private final List<Check> checks;
     private final Duration limit;
 
@@ -18,12 +25,22 @@ public final class Checks {
     private final ThreadLocal<@Nullable Candidate> checking = new ThreadLocal<>();
 
     /** @param limit how long one check may take */
-    public Checks(List<Check> checks, Duration limit) {
+    public Checks(RuleBook rules, List<Check> checks, Duration limit) {
+        this.rules = rules;
         this.checks = checks;
         this.limit = limit;
     }
 
-    /** Returns whether the tree has no checks. */
+    public RuleBook rules() {
+        return rules;
+    }
+
+    /** Returns whether a commit that links a schema has rules or checks to pass. */
+    public boolean holdFor(BlobId schema) {
+        return !isEmpty() || rules.hasRules(schema);
+    }
+
+    /** Returns whether the program has no checks of its own. */
     public boolean isEmpty() {
         return checks.isEmpty();
     }
@@ -31,11 +48,13 @@ public final class Checks {
     /**
      * Calls every check in this thread, unless the branch would not move.
      *
+     * @param stored returns a tree that is in the store, and similar to those of the commit
      * @param timeLimit lets other commits go ahead if a check takes too long
      * @throws RejectedChangeException if a check throws or takes too long
      */
-    public Findings of(Candidate commit, TimeLimit timeLimit) {
+    public Findings of(Candidate commit, Supplier<Tree> stored, TimeLimit timeLimit) {
         Findings findings = new Findings();
+        rules.check(commit, stored, findings);
         if (isEmpty() || !commit.moves()) {
             return findings;
         }

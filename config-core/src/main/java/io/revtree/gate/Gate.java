@@ -42,8 +42,8 @@ public final class Gate {
     }
 
     /** Returns whether a commit has nothing to pass, so that it need not become a {@link Candidate}. */
-    public boolean isOpenTo(CommitInfo info) {
-        return checks.isEmpty() && info.expected() == null;
+    public boolean isOpenTo(CommitInfo info, BlobId schema) {
+        return !checks.holdFor(schema) && info.expected() == null;
     }
 
     /**
@@ -58,7 +58,7 @@ public final class Gate {
         if (expected != null && !expected.equals(changeId(commit))) {
             throw new UnexpectedChangeException(expected, preview(commit));
         }
-        checks.of(commit, timeLimit).refuseAny();
+        checks.of(commit, stored, timeLimit).refuseAny();
     }
 
     /**
@@ -67,7 +67,7 @@ public final class Gate {
      * @throws io.revtree.RejectedChangeException if a check throws or takes too long
      */
     public ConfigPreview preview(Candidate commit) {
-        Findings findings = checks.of(commit, timeLimit);
+        Findings findings = checks.of(commit, stored, timeLimit);
         return new ConfigPreview(
                 TreeDiff.changes(commit.before(), commit.after()),
                 List.of(),

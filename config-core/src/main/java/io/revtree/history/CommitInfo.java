@@ -13,16 +13,37 @@ import org.jspecify.annotations.Nullable;
  * @param author who makes it
  * @param message why it is made; may be empty
  * @param expected the id of the only change that it may make, which is not stored; null for any change
+ * @param leniency the violations of the tree's rules that it may have
  */
 public record CommitInfo(
         TransactionId transaction,
         String author,
         String message,
-        @Nullable ChangeId expected) {
+        @Nullable ChangeId expected,
+        Leniency leniency) {
+
+    /** The violations that a commit may have, from the fewest to the most. */
+    public enum Leniency {
+        /** Those that the state before had under its own rules. */
+        NONE,
+        /** Those that the state before has under the commit's rules. */
+        KEEP_VIOLATIONS,
+        /** All. */
+        IGNORE_RULES;
+
+        /** Returns a message whose first line says so if rules are ignored. */
+        public String noteIn(String message) {
+            if (this != IGNORE_RULES) {
+                return message;
+            }
+            String subject = message.lines().findFirst().orElse("");
+            return checkMessage((subject + " (rules ignored)").stripLeading() + message.substring(subject.length()));
+        }
+    }
 
     /** Describes a commit that may make any change. */
     public CommitInfo(TransactionId transaction, String author, String message) {
-        this(transaction, author, message, null);
+        this(transaction, author, message, null, Leniency.NONE);
     }
 
     /**

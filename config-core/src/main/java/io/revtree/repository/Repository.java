@@ -8,6 +8,7 @@ import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.gate.Checks;
 import io.revtree.gate.Gate;
+import io.revtree.gate.RuleBook;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.hooks.TimeLimit;
@@ -96,7 +97,7 @@ public final class Repository {
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
-        this.checks = settings.allChecks();
+        this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::linked));
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
         this.openedHead = openedHead;

@@ -4,6 +4,7 @@ import io.revtree.ConfigObserver;
 import io.revtree.MergePolicy;
 import io.revtree.gate.Check;
 import io.revtree.gate.Checks;
+import io.revtree.gate.RuleBook;
 import io.revtree.history.CommitInfo;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.refs.RefName;
@@ -149,8 +150,8 @@ public record Settings(
     }
 
     /** Returns a new list of all checks at the gate, in their order, for the first commit of a tree and for all later ones. */
-    Checks allChecks() {
-        return new Checks(checks, hookTimeout);
+    Checks allChecks(RuleBook treeRules) {
+        return new Checks(treeRules, checks, hookTimeout);
     }
 
     public Settings withRules(ChunkRules other) {

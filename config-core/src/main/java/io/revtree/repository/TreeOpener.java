@@ -7,6 +7,7 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
 import io.revtree.gate.Candidate;
+import io.revtree.gate.RuleBook;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.PruneRetry;
@@ -211,9 +212,10 @@ public final class TreeOpener {
                 Tree.of(new TreeContext(schema.root(), reader, rules), initial).seal();
         tree.collectNew(null, batch);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
-        settings.allChecks()
+        settings.allChecks(new RuleBook(id -> schema, id -> tree.context()))
                 .of(
                         new Candidate(settings.branch(), info, tree.emptied(), tree, null, schemaId, true),
+                        tree::emptied,
                         TimeLimit::alone)
                 .refuseAny();
         long now = CommitObject.micros(settings.clock().instant());

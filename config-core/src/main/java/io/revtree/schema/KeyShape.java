@@ -53,6 +53,11 @@ public final class KeyShape {
         return parts.length == 0;
     }
 
+    /** Returns whether a key has several fields. */
+    public boolean isComposite() {
+        return parts.length > 1;
+    }
+
     /** Returns the names of the key fields in their order; empty if children have positions. */
     public List<String> fieldNames() {
         return Arrays.stream(parts).map(part -> part.field.getName()).toList();

@@ -314,6 +314,11 @@ public final class Tree {
         return route(path).spelled();
     }
 
+    /** Returns whether a path names a container, and not a node. */
+    public boolean isContainer(ConfigPath path) {
+        return route(path).container() != null;
+    }
+
     /** Throws if the schema does not know a path. */
     public void check(ConfigPath path) {
         route(path);

@@ -1,0 +1,107 @@
+package io.revtree.gate;
+
+import io.revtree.history.CommitInfo;
+import io.revtree.rules.RuledState;
+import io.revtree.rules.TreeRules;
+import io.revtree.rules.TreeState;
+import io.revtree.schema.TreeSchema;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules of the schemas that the commits of an open tree link, as the first check at the gate. They are Revtree's
+ * own code, so the time limit of a program's checks does not apply. Thread-safe.
+ */
+public final class RuleBook {
+
+    private static final int SCHEMAS_MAX = 4;
+
+    private final Function<BlobId, TreeSchema> schemas;
+    private final Function<BlobId, TreeContext> contexts;
+    private final Map<TreeContext, TreeRules> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
+
+    /** @param contexts returns the types of a schema that commits link, whatever the program's schema is */
+    public RuleBook(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts) {
+        this.schemas = schemas;
+        this.contexts = contexts;
+    }
+
+    /** Returns whether a schema has rules, without compiling them. */
+    public boolean hasRules(BlobId schema) {
+        return schemas.apply(schema).hasRules();
+    }
+
+    /** Returns the rules of a schema; null if it has none. */
+    private @Nullable TreeRules of(BlobId id) {
+        TreeSchema schema = schemas.apply(id);
+        return schema.hasRules() ? rules(schema, contexts.apply(id)) : null;
+    }
+
+    private synchronized TreeRules rules(TreeSchema schema, TreeContext context) {
+        TreeRules rules = recent.computeIfAbsent(context, absent -> new TreeRules(schema, context));
+        if (recent.size() > SCHEMAS_MAX) {
+            recent.remove(recent.keySet().iterator().next());
+        }
+        return rules;
+    }
+
+    /**
+     * Returns a tree as the rules of a schema see it.
+     *
+     * @param stored a similar tree that is in the store
+     * @param line see {@link TreeState#line}
+     */
+    public RuledState state(BlobId schema, Tree tree, Tree stored, String line) {
+        return new RuledState(of(schema), new TreeState(tree.seal().in(contexts.apply(schema), stored), line));
+    }
+
+    /**
+     * Reports the violations that a commit adds, by the rules of the schema that it links.
+     *
+     * @param stored returns a tree that is in the store, and similar to those of the commit
+     * @throws io.revtree.InvalidSchemaException if a rule cannot be enforced
+     * @throws io.revtree.SchemaMismatchException if the program lacks the module for rules
+     */
+    void check(Candidate commit, Supplier<Tree> stored, Findings out) {
+        TreeRules rules = commit.moves() ? of(commit.schemaAfter()) : null;
+        if (rules == null) {
+            return;
+        }
+        rules.checkEnforceable();
+        CommitInfo.Leniency leniency = commit.info().leniency();
+        if (leniency == CommitInfo.Leniency.IGNORE_RULES) {
+            return;
+        }
+        BlobId schemaBefore = commit.schemaBefore();
+        TreeState after = new TreeState(commit.after().in(rules.context(), stored.get()), commit.branch());
+        if (schemaBefore == null) {
+            // A tree may begin empty, also if its root has required fields.
+            if (!commit.after().id().equals(commit.before().id())) {
+                rules.checkAll(after, out::addLazily);
+            }
+            return;
+        }
+        TreeRules earlier = schemaBefore.equals(commit.schemaAfter()) ? rules : of(schemaBefore);
+        if (leniency == CommitInfo.Leniency.KEEP_VIOLATIONS || (earlier != null && rules.areSameAs(earlier))) {
+            rules.checkChange(commit.before().in(rules.context(), stored.get()), after, out::addLazily);
+            return;
+        }
+        if (earlier == null) {
+            rules.checkAll(after, out::addLazily);
+        } else {
+            rules.checkAllBeyond(
+                    earlier,
+                    () -> new TreeState(commit.before().in(earlier.context(), stored.get()), commit.branch()),
+                    after,
+                    out::addLazily);
+        }
+        out.suggest("this commit changes the rules; mend the data first, or accept the violations that it already has"
+                + " with --keep-violations");
+    }
+}

@@ -1,0 +1,175 @@
+package io.revtree.rules;
+
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.DuplicateKeyException;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
+import io.revtree.SchemaMismatchException;
+import io.revtree.TypeMismatchException;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.JsonSource;
+import io.revtree.schema.ChildField;
+import io.revtree.schema.Key;
+import io.revtree.tree.Container;
+import io.revtree.tree.Node;
+import io.revtree.tree.Tree;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ValueTypes;
+import io.revtree.wire.Canonical;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of a node's key together with all references to it. A reference that is part of a key moves its own node
+ * too. The move is planned with the types of the tree's schema, and applied to a tree with those of the program.
+ */
+public final class Move {
+
+    private final TreeState state;
+    private final ValueTypes types;
+
+    /** The new own fields of nodes, by their places before the move; the deepest come first. */
+    private final SortedMap<NodePlace, Message> edited = new TreeMap<>(Comparator.reverseOrder());
+
+    private Move(TreeState state) {
+        this.state = state;
+        this.types = new ValueTypes(state.tree().context().rootType(), list -> null);
+    }
+
+    /**
+     * Plans a move.
+     *
+     * @param references null for a tree without rules
+     * @throws InvalidPathException if the paths are not those of two children of one container with keys
+     */
+    static Move plan(TreeState state, @Nullable References references, ConfigPath from, ConfigPath to) {
+        NodePlace source = NodePlace.of(state.tree(), state.tree().locate(from));
+        NodePlace target = NodePlace.of(state.tree(), to);
+        if (!source.hasKey()) {
+            throw new InvalidPathException(from.toString(), "has no key, so it cannot be moved");
+        }
+        if (!target.hasKey()
+                || target.field() != source.field()
+                || !target.parent().equals(source.parent())) {
+            throw new InvalidPathException(
+                    to.toString(),
+                    "a move changes only the key; name a child of "
+                            + source.parent().pathOf(source.field()));
+        }
+        Move move = new Move(state);
+        String segment = target.field().key().format(Objects.requireNonNull(target.key()));
+        List<String> names = source.field().key().fieldNames();
+        String[] parts = segment.split(",", -1);
+        for (int i = 0; i < names.size(); i++) {
+            move.set(
+                    source,
+                    FieldPath.NODE.with(new FieldPath.Name(names.get(i))),
+                    ConfigPath.decode(parts[i], segment));
+        }
+        if (references != null) {
+            move.follow(source, references);
+        }
+        return move;
+    }
+
+    private void follow(NodePlace first, References references) {
+        Deque<NodePlace> moved = new ArrayDeque<>(List.of(first));
+        while (!moved.isEmpty()) {
+            NodePlace place = moved.remove();
+            String value = References.valueFor(place.field(), Objects.requireNonNull(newKey(place)));
+            references.referrers(state, place).forEach(referrer -> {
+                Key key = newKey(referrer.place());
+                set(referrer.place(), referrer.value().path(), value);
+                if (!Objects.equals(key, newKey(referrer.place()))) {
+                    moved.add(referrer.place());
+                }
+            });
+        }
+    }
+
+    private void set(NodePlace place, FieldPath field, String text) {
+        Message own = Objects.requireNonNullElseGet(
+                edited.get(place), () -> node(place).message());
+        NestedValue value = NestedValue.of(types, own).at(field);
+        boolean isBool = Objects.requireNonNull(value.field()).getType() == FieldDescriptor.Type.BOOL;
+        try {
+            edited.put(
+                    place,
+                    value.replacedBy(
+                            value.read(JsonSource.ofJson(isBool ? text : new JsonPrimitive(text).toString()))));
+        } catch (InvalidJsonException e) {
+            throw new TypeMismatchException(
+                    place.toString(), "its field " + field + " cannot hold the new key '" + text + "'; choose another");
+        }
+    }
+
+    private Node node(NodePlace place) {
+        return Objects.requireNonNull(place.in(state.tree()));
+    }
+
+    private byte[] newOwn(NodePlace place) {
+        Message own = edited.get(place);
+        return own == null ? node(place).own() : Canonical.encode(node(place).shape(), own.toByteArray());
+    }
+
+    private @Nullable Key newKey(NodePlace place) {
+        return place.hasKey() && edited.containsKey(place)
+                ? place.field().key().keyOf(newOwn(place), place.toString())
+                : place.key();
+    }
+
+    /**
+     * Returns the planned tree after the move.
+     *
+     * @param tree the planned tree, with any types
+     * @throws DuplicateKeyException if a new key exists
+     */
+    public Tree applyTo(Tree tree) {
+        Node root = tree.root();
+        for (Map.Entry<NodePlace, Message> edit : edited.entrySet()) {
+            NodePlace place = edit.getKey();
+            root = change(root, place, newKey(place), node -> node.withOwn(newOwn(place)));
+        }
+        return tree.withRoot(root);
+    }
+
+    /** Returns the root with the node at a place changed, and stored under a key. */
+    private static Node change(Node root, NodePlace place, @Nullable Key newKey, UnaryOperator<Node> change) {
+        if (place.isRoot()) {
+            return change.apply(root);
+        }
+        return change(root, place.parent(), place.parent().key(), owner -> {
+            ChildField field = owner.type().child(place.field().number());
+            if (field == null) {
+                throw new SchemaMismatchException("a reference is at or below " + place
+                        + ", which the program's schema lacks; use a newer program, or revtree mv");
+            }
+            Key key = place.key();
+            if (key == null || newKey == null) {
+                return owner.with(field, change.apply(Objects.requireNonNull(owner.single(field))));
+            }
+            Container container = owner.containerOrEmpty(field);
+            Node child = change.apply(Objects.requireNonNull(container.get(key)));
+            if (newKey.equals(key)) {
+                return owner.with(field, container.replace(key, child, null));
+            }
+            if (container.get(newKey) != null) {
+                throw new DuplicateKeyException(
+                        place.parent().child(place.field(), newKey).toString(),
+                        "is there already; choose another key, or remove it first");
+            }
+            return owner.with(field, container.remove(key, null).insert(newKey, child, null));
+        });
+    }
+}

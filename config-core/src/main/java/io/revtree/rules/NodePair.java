@@ -1,0 +1,23 @@
+package io.revtree.rules;
+
+import io.revtree.tree.Node;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two different states of the node at one place. Children of a container without keys are paired by position.
+ *
+ * @param before null if the node is added
+ * @param after null if the node is removed
+ */
+record NodePair(
+        NodePlace place, @Nullable Node before, @Nullable Node after) {
+
+    NodePair reversed() {
+        return new NodePair(place, after, before);
+    }
+
+    /** Returns whether the states differ only in their children. */
+    boolean keepsOwn() {
+        return before != null && after != null && before.ownEquals(after);
+    }
+}

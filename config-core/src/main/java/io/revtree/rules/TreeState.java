@@ -1,0 +1,10 @@
+package io.revtree.rules;
+
+import io.revtree.tree.Tree;
+
+/**
+ * A sealed tree with the types of its rules.
+ *
+ * @param line the name of a series of similar trees, such as that of a branch; an index starts from the last of them
+ */
+public record TreeState(Tree tree, String line) {}

@@ -1,0 +1,82 @@
+package io.revtree.rules;
+
+import io.revtree.SchemaMismatchException;
+import io.revtree.schema.ChildField;
+import io.revtree.schema.NodeType;
+import io.revtree.schema.TreeSchema;
+import io.revtree.spi.NodeRules;
+import io.revtree.spi.RuleCompiler;
+import io.revtree.tree.Container;
+import io.revtree.tree.Node;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+
+/** The rules on the values of single nodes, which the module {@code config-rules} compiles. Thread-safe. */
+final class ValueRules {
+
+    private final Map<String, NodeRules> byType;
+
+    /**
+     * Compiles the rules of a schema.
+     *
+     * @throws SchemaMismatchException if the program lacks the module
+     * @throws io.revtree.InvalidSchemaException if a rule cannot be enforced
+     */
+    ValueRules(TreeSchema schema) {
+        RuleCompiler compiler = ServiceLoader.load(RuleCompiler.class, ValueRules.class.getClassLoader())
+                .findFirst()
+                .or(() -> ServiceLoader.load(RuleCompiler.class).findFirst())
+                .orElseThrow(() -> new SchemaMismatchException(
+                        "the schema of the tree has rules, which this program cannot check, so nothing was committed;"
+                                + " add io.revtree:config-rules to its class path"));
+        this.byType = compiler.compile(schema.ruleSource());
+    }
+
+    boolean concern(NodeType type) {
+        return byType.containsKey(type.fullName());
+    }
+
+    /** Checks the later state of a node, unless the rules see no difference to the earlier one. */
+    void check(NodePair pair, Consumer<Finding> out) {
+        Node node = pair.after();
+        NodeRules rules = node == null ? null : byType.get(node.type().fullName());
+        if (node == null || rules == null || (pair.keepsOwn() && keepsCounts(rules, pair))) {
+            return;
+        }
+        List<NodeRules.Breach> breaches = rules.check(
+                node.own(),
+                number -> count(node, Objects.requireNonNull(node.type().child(number))));
+        if (!breaches.isEmpty() && !isIgnored(pair.place())) {
+            breaches.forEach(breach -> out.accept(
+                    new Finding(pair.place(), node, breach.field(), breach.rule(), breach.message(), breach.values())));
+        }
+    }
+
+    private static boolean keepsCounts(NodeRules rules, NodePair pair) {
+        Node before = Objects.requireNonNull(pair.before());
+        Node after = Objects.requireNonNull(pair.after());
+        for (ChildField field : after.type().children()) {
+            if (rules.counts(field.number()) && count(before, field) != count(after, field)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isIgnored(NodePlace place) {
+        if (place.isRoot()) {
+            return false;
+        }
+        NodeRules above = byType.get(place.parent().type().fullName());
+        return (above != null && above.ignoresBelow(place.field().number())) || isIgnored(place.parent());
+    }
+
+    /** Returns the number of children in a field. */
+    static long count(Node node, ChildField field) {
+        Container container = node.container(field);
+        return container != null ? container.size() : node.child(field.number()) == null ? 0 : 1;
+    }
+}
