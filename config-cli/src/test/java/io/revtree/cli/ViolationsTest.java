@@ -3,8 +3,11 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,7 +53,7 @@ class ViolationsTest {
     private CommandLineRun.Result importDevices(int count) {
         String devices = IntStream.range(0, count)
                 .mapToObj(i -> "{\"id\": \"d" + i + "\", \"vlan\": 5000}")
-                .collect(Collectors.joining(",", "[", "]"));
+                .collect(Collectors.joining(",\n", "[", "]"));
         return revtree.runWith(devices, "import", "-", "/devices");
     }
 
@@ -58,7 +61,8 @@ class ViolationsTest {
     void eachViolationHasALineAndTheErrorHasTheirNumber() {
         CommandLineRun.Result refused = importDevices(2);
 
-        assertThat(refused.out().lines()).containsExactly("! /devices/d0" + TOO_HIGH, "! /devices/d1" + TOO_HIGH);
+        assertThat(refused.out().lines())
+                .containsExactly("! stdin:1:23: /devices/d0" + TOO_HIGH, "! stdin:2:22: /devices/d1" + TOO_HIGH);
         assertThat(refused.err()).isEqualTo("revtree: 2 violations; nothing was committed\n");
         assertThat(refused.code()).isEqualTo(1);
         revtree.run("diff", "start").prints();
@@ -80,6 +84,81 @@ class ViolationsTest {
         assertThat(preview.err())
                 .isEqualTo("change " + preview.changeId() + "\nrevtree: 1 violation; nothing was committed\n");
         assertThat(preview.code()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
+    void anImportAndItsDryRunNameTheFileAndTheLine(String encoding) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("olt.yaml"), "id: olt-1\r\nvlan: 5000\r\n", Charset.forName(encoding));
+        String line = "! " + file + ":2:7: " + OLT + TOO_HIGH;
+
+        assertThat(revtree.run("import", file.toString(), OLT).out().lines()).containsExactly(line);
+        assertThat(revtree.run("import", file.toString(), OLT, "--dry-run")
+                        .out()
+                        .lines())
+                .endsWith(line);
+    }
+
+    @Test
+    void setAndAddNameTheLineOfStdinButNoneOfAnArgument() {
+        assertThat(revtree.runWith("model: m\nvlan: 5000", "set", OLT, "--format=yaml")
+                        .out())
+                .isEqualTo("! stdin:2:7: " + OLT + TOO_HIGH + "\n");
+        assertThat(revtree.runWith("\n 5000", "set", OLT, "--field=vlan").out())
+                .isEqualTo("! stdin:2:2: " + OLT + TOO_HIGH + "\n");
+        assertThat(revtree.runWith("{\"id\": \"x\",\n\"vlan\": 5000}", "add", "/devices")
+                        .out())
+                .isEqualTo("! stdin:2:9: /devices/x" + TOO_HIGH + "\n");
+        assertThat(revtree.run("set", OLT, "--yaml", "vlan: 5000").out()).isEqualTo("! " + OLT + TOO_HIGH + "\n");
+    }
+
+    @Test
+    void aYamlTextComesBackWithOneCommentForEachViolationAndWithAllThatWasTyped() throws IOException {
+        String typed = """
+                devices:
+                # typed by hand
+                - id: a
+                  model: |+
+                    # VIOLATION: part of the value
+
+                  vlan: 5000
+                - {id: b, vlan: 6000}
+                """;
+        String comment = "# VIOLATION: /devices/%s" + TOO_HIGH + "\n";
+        Path editor = revtree.file("editor.sh", """
+                cd '%s'
+                if [ -f first ]; then sed 1,4d "$1" > second; sed -i 's/6000/6/' "$1"
+                elif [ -f begun ]; then sed 1,4d "$1" > first; sed -i 's/5000/5/' "$1"
+                else touch begun; sed -i '5,$d' "$1"; cat typed >> "$1"
+                fi
+                """.formatted(folder));
+        Files.writeString(folder.resolve("typed"), typed);
+
+        revtree.onTerminal()
+                .with("EDITOR", "sh " + editor)
+                .run("edit", "/", "--format=yaml")
+                .commit();
+
+        String withB = typed.replace("- {id: b", comment.formatted("b") + "- {id: b");
+        assertThat(folder.resolve("first"))
+                .hasContent(withB.replace("  vlan: 5000", comment.formatted("a") + "  vlan: 5000"));
+        assertThat(folder.resolve("second")).hasContent(withB.replace("5000", "5"));
+        assertThat(revtree.run("get", "/devices/a").out()).contains("\"# VIOLATION: part of the value\\n\\n\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--message=m", "--dry-run"})
+    void aScriptLearnsTheLineOfTheKeptFile(String option) throws IOException {
+        String printed = revtree.with("EDITOR", "sed -i 's/: 5,/: 5000,/'")
+                .run("edit", OLT, option)
+                .out();
+
+        Matcher location = Pattern.compile("! (.*):(\\d+):11: ").matcher(printed);
+        assertThat(location.find()).as(printed).isTrue();
+        int line = Integer.parseInt(location.group(2));
+        assertThat(Files.readAllLines(Path.of(location.group(1))).subList(line - 2, line))
+                .containsExactly("# VIOLATION: " + OLT + TOO_HIGH, "  \"vlan\": 5000,");
     }
 
     @Test

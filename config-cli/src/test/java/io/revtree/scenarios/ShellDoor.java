@@ -71,7 +71,10 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
         if (write.isDryRun()) {
             words.add("--dry-run");
         }
-        Result printed = shell.runWith(write.value().toString(), words.toArray(String[]::new));
+        Result located = shell.runWith(write.value().toString(), words.toArray(String[]::new));
+        // Only the shell knows the text of a value; ViolationsTest has its lines.
+        String out = located.out().replaceAll("(?m)^! stdin:\\d+:\\d+: ", "! ");
+        Result printed = new Result(located.command(), located.code(), out, located.err());
         if (write.isDryRun()) {
             return previewed(printed);
         }

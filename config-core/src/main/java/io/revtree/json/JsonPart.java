@@ -57,6 +57,11 @@ public final class JsonPart implements JsonSource {
         return text.positionOf(inText);
     }
 
+    @Override
+    public ValuePositions positions() {
+        return text.positions();
+    }
+
     /**
      * Returns the names of this object's members.
      *

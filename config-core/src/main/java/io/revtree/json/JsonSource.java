@@ -46,6 +46,13 @@ public interface JsonSource {
     String positionOf(String place);
 
     /**
+     * Returns the positions of all values, at the cost of one pass through the text. {@link #parse} must have succeeded.
+     *
+     * @return the positions in the whole text, also if this source is a part of it
+     */
+    ValuePositions positions();
+
+    /**
      * Returns the name of a member as the key of a map, which can be a number or a bool.
      *
      * @param object an object of {@link #parse}

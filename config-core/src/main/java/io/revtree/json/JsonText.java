@@ -146,6 +146,11 @@ final class JsonText implements JsonSource {
         }
     }
 
+    @Override
+    public ValuePositions positions() {
+        return JsonPositions.of(text);
+    }
+
     private static void step(JsonReader reader, JsonToken token) throws IOException {
         switch (token) {
             case BEGIN_OBJECT -> reader.beginObject();

@@ -1,5 +1,6 @@
 package io.revtree.cli.edit;
 
+import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
@@ -13,6 +14,7 @@ import io.revtree.service.request.Choices;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.Arguments;
+import io.revtree.service.value.SourceLocation;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,8 @@ public final class EditCommand extends CommitCommand {
     @Mixin
     private TakeOption take = new TakeOption();
 
+    private @Nullable EditedFile edited;
+
     @Override
     protected void run(Output out) {
         if ((path == null) == (resumed == null)) {
@@ -62,6 +66,7 @@ public final class EditCommand extends CommitCommand {
         }
         Choices choices = new Choices(take.choices(), List.of(), null, true);
         try (EditedFile file = begin()) {
+            edited = file;
             while (true) {
                 String text = file.edit(new TextEditor(terminal().environment()));
                 if (text == null) {
@@ -129,6 +134,11 @@ public final class EditCommand extends CommitCommand {
                 + nextCommand("edit --resume " + Arguments.quoted(name)
                         + (branch == null ? "" : " --branch " + Arguments.quoted(branch))
                         + (message == null ? "" : " -m " + Arguments.quoted(message))));
+    }
+
+    @Override
+    protected @Nullable SourceLocation locate(Violation violation) {
+        return edited == null ? null : edited.locate(violation);
     }
 
     @Override

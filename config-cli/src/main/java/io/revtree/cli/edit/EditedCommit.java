@@ -38,6 +38,7 @@ final class EditedCommit {
     private final WriteOptions options;
     private final boolean isInteractive;
     private final String place;
+    private final SubtreeText subtree;
 
     /** Thrown when the file shows a problem, and the editor must open again. */
     static final class ProblemShownException extends RuntimeException {
@@ -51,6 +52,7 @@ final class EditedCommit {
         this.options = options;
         this.isInteractive = isInteractive;
         this.place = file.header().path();
+        this.subtree = new SubtreeText(file.format().source(text), "the text");
     }
 
     /** Makes the commit or its dry run. The file is discarded only if nothing in it remains to be committed. */
@@ -61,22 +63,26 @@ final class EditedCommit {
             if (!options.isDryRun()
                     || (outcome.changes().count() == 0 && outcome.conflicts().isEmpty())) {
                 file.discard();
+            } else if (!outcome.violations().isEmpty()) {
+                show(outcome.violations(), outcome.violationCount());
             }
             return outcome;
         } catch (MergeConflictException e) {
             throw isInteractive && showConflicts() ? new ProblemShownException() : e;
+        } catch (RuleViolationException e) {
+            show(e.violations(), e.violationCount());
+            throw isInteractive ? new ProblemShownException() : e;
         } catch (CommandFault | ConfigException e) {
             if (!isAboutText(e)) {
                 throw e;
             }
-            file.showProblem(problem(e));
+            file.showProblem(String.valueOf(e.getMessage()));
             throw isInteractive ? new ProblemShownException() : e;
         }
     }
 
     private Outcome put(WriteOptions how) {
-        return new SubtreeText(file.format().source(text), "the text")
-                .put(place, file.header().commit(), tree, how);
+        return subtree.put(place, file.header().commit(), tree, how);
     }
 
     /** Returns whether another text can avoid a fault. */
@@ -86,16 +92,13 @@ final class EditedCommit {
                         && !(fault instanceof RevisionNotFoundException));
     }
 
-    private static String problem(RuntimeException fault) {
-        if (!(fault instanceof RuleViolationException refused)) {
-            return String.valueOf(fault.getMessage());
-        }
-        return Text.count(refused.violationCount(), "violation", "violations")
-                + refused.violations().stream()
+    private void show(List<Violation> violations, long count) {
+        String problem = Text.count(count, "violation", "violations")
+                + violations.stream()
                         .limit(VIOLATIONS_MAX)
                         .map(Violation::toString)
-                        .collect(
-                                Collectors.joining("; ", ": ", refused.violationCount() > VIOLATIONS_MAX ? "; …" : ""));
+                        .collect(Collectors.joining("; ", ": ", count > VIOLATIONS_MAX ? "; …" : ""));
+        file.showViolations(problem, violations, subtree::locate);
     }
 
     /** Writes both versions of each conflict with the head into the file. Returns false if the text has no place for them. */

@@ -1,14 +1,19 @@
 package io.revtree.cli.edit;
 
+import io.revtree.Violation;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.TextInput;
+import io.revtree.json.TextPosition;
+import io.revtree.service.value.SourceLocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +38,9 @@ final class EditedFile implements AutoCloseable {
 
     /** The text as the user last got it, without spaces at its end; null if it is from an earlier command. */
     private volatile @Nullable String shown;
+
+    /** The violations that the file shows; null if it shows none. */
+    private @Nullable ViolationComments comments;
 
     /** True if the text is no longer needed. */
     private volatile boolean discarded;
@@ -112,7 +120,11 @@ final class EditedFile implements AutoCloseable {
         if (format == Format.JSON && problem == null) {
             write(headerFile(file), header.format());
             // The line that an earlier command named stays where it was.
-            write(file, (header.problem() == null ? "" : HEADER_SPACE) + text());
+            write(
+                    file,
+                    header.problem() == null
+                            ? text()
+                            : HEADER_SPACE + EditHeader.remove(ViolationComments.blank(content())));
         }
         editor.open(file);
         String text = Files.exists(file) ? text() : "";
@@ -128,9 +140,13 @@ final class EditedFile implements AutoCloseable {
         throw new CommandFault("nothing was committed: " + problem);
     }
 
-    /** Returns the text without the header. Its end stays as it is, because it can be part of a block of YAML. */
+    /** Returns the text without the header and the comments of violations. Its end stays as it is, because it can be part of a block of YAML. */
     private String text() {
-        return EditHeader.remove(read(file).replaceAll("\r\n?", "\n"));
+        return EditHeader.remove(ViolationComments.remove(content()));
+    }
+
+    private String content() {
+        return read(file).replaceAll("\r\n?", "\n");
     }
 
     private static String read(Path file) {
@@ -142,11 +158,31 @@ final class EditedFile implements AutoCloseable {
         show(header.with(problem), text());
     }
 
+    /**
+     * Shows a problem on top of the text that the user typed, and its violations at their lines.
+     *
+     * @param locate returns a location in the text that {@link #edit} has returned
+     */
+    void showViolations(
+            String problem, List<Violation> violations, Function<Violation, @Nullable SourceLocation> locate) {
+        ViolationComments shownComments = new ViolationComments(text(), violations, locate);
+        show(header.with(problem), shownComments.text());
+        comments = shownComments;
+    }
+
+    /** Returns where the file has the value of a violation that it shows; null if it does not have the node. */
+    @Nullable
+    SourceLocation locate(Violation violation) {
+        TextPosition position = comments == null ? null : comments.positionOf(violation);
+        return position == null ? null : new SourceLocation(file.toString(), position);
+    }
+
     /** Replaces the header and the text. */
     void show(EditHeader newHeader, String text) {
         writeWithHeader(newHeader, text);
         header = newHeader;
-        shown = text.stripTrailing();
+        shown = ViolationComments.remove(text).stripTrailing();
+        comments = null;
     }
 
     private void writeWithHeader(EditHeader newHeader, String text) {

@@ -5,10 +5,10 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.json.JsonSource;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Edit;
 import io.revtree.service.value.Assignments;
+import io.revtree.service.value.SourceMap;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -34,8 +34,10 @@ public final class AddCommand extends FieldsCommand {
     }
 
     @Override
-    Edit edit(JsonSource object, String name, TreeConnection tree) {
-        return add(tree.json().parse(object, type(tree.head()), name));
+    Parsed edit(SourceMap.Source object, TreeConnection tree) {
+        TreeState head = tree.head();
+        Message child = tree.json().parse(object.text(), type(head), object.name());
+        return new Parsed(add(child), object.ofAdded(head.place(container).path(), child, () -> head.count(container)));
     }
 
     private Descriptor type(TreeState state) {

@@ -11,6 +11,7 @@ import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.ConflictLines;
+import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
@@ -18,6 +19,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.Assignment;
+import io.revtree.service.value.SourceLocation;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -105,6 +107,11 @@ public abstract class CommitCommand extends ServiceCommand {
         return "Give both sides the same values there, and try again";
     }
 
+    /** Returns where the input of the command has the value of a violation; null if the value is not from a file or stdin. */
+    protected @Nullable SourceLocation locate(Violation violation) {
+        return null;
+    }
+
     /** Makes a write, and prints its outcome or the reasons of its refusal. */
     protected final void commit(TreeConnection tree, Output out, Supplier<Outcome> write) {
         try {
@@ -158,8 +165,9 @@ public abstract class CommitCommand extends ServiceCommand {
         }
     }
 
-    private static void print(List<Violation> violations, Output out) {
-        violations.forEach(violation -> out.line(out.style().conflict("! " + Text.plain(violation.toString()))));
+    private void print(List<Violation> violations, Output out) {
+        ViolationLines lines = new ViolationLines(out);
+        violations.forEach(violation -> lines.print(violation, locate(violation)));
         out.flush();
     }
 }

@@ -1,11 +1,14 @@
 package io.revtree.cli.write;
 
+import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.json.JsonSource;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -44,6 +47,8 @@ abstract class FieldsCommand extends WriteCommand {
             description = "The format of stdin: json or yaml; by default json.")
     private Format format = Format.JSON;
 
+    private @Nullable SourceMap map;
+
     @Override
     final Request prepare() {
         int sources = (arguments.isEmpty() ? 0 : 1) + (json == null ? 0 : 1) + (yaml == null ? 0 : 1);
@@ -62,16 +67,24 @@ abstract class FieldsCommand extends WriteCommand {
     }
 
     private Request request(JsonSource object, String name) {
-        return tree -> Write.Edits.of(edit(object, name, tree));
+        return tree -> {
+            Parsed parsed = edit(new SourceMap.Source(name, object, tree.head().schema()), tree);
+            map = parsed.map();
+            return Write.Edits.of(parsed.edit());
+        };
     }
+
+    @Override
+    protected final @Nullable SourceLocation locate(Violation violation) {
+        return map == null || json != null || yaml != null ? null : map.locate(violation);
+    }
+
+    /** An edit, with the map of the text that it was read from. */
+    record Parsed(Edit edit, SourceMap map) {}
 
     /** Returns the edit for arguments of the form {@code FIELD=VALUE}. */
     abstract Edit edit(List<String> assignments, TreeConnection tree);
 
-    /**
-     * Returns the edit for an object with the fields.
-     *
-     * @param name the name of the source, for error messages
-     */
-    abstract Edit edit(JsonSource object, String name, TreeConnection tree);
+    /** Returns the edit for an object with the fields. */
+    abstract Parsed edit(SourceMap.Source object, TreeConnection tree);
 }

@@ -1,10 +1,12 @@
 package io.revtree.cli.write;
 
+import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.service.request.Choices;
+import io.revtree.service.value.SourceLocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,6 +48,8 @@ public final class ImportCommand extends CommitCommand {
             description = "json or yaml; by default yaml for a FILE that ends in .yaml or .yml, and json for others.")
     private @Nullable Format format;
 
+    private @Nullable SubtreeText input;
+
     @Override
     protected void run(Output out) {
         if (path != null && atPath != null) {
@@ -55,9 +59,15 @@ public final class ImportCommand extends CommitCommand {
         Format syntax = format == null ? Format.ofFile(file) : format;
         SubtreeText text = new SubtreeText(
                 syntax.source(TextInput.read(file, terminal().in())), file.equals("-") ? "stdin" : file);
+        input = text;
         try (TreeConnection tree = open()) {
             String base = tree.head().commit().id().toString();
             commit(tree, out, () -> text.put(place, base, tree, options(typed(), Choices.NONE, false)));
         }
+    }
+
+    @Override
+    protected @Nullable SourceLocation locate(Violation violation) {
+        return input == null ? null : input.locate(violation);
     }
 }

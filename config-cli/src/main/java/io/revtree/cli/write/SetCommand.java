@@ -8,11 +8,13 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
+import io.revtree.service.Place;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.value.Assignments;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.SourceMap;
 import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.Objects;
@@ -55,32 +57,35 @@ public final class SetCommand extends FieldsCommand {
     }
 
     @Override
-    Edit edit(JsonSource object, String name, TreeConnection tree) {
+    Parsed edit(SourceMap.Source object, TreeConnection tree) {
         if (field != null) {
-            return editOfValue(NodeValues.path(field), object, name, tree);
+            return editOfValue(NodeValues.path(field), object, tree);
         }
-        Descriptor type = tree.head().place(path).type();
-        Message values = tree.json().parse(object, type, name);
-        List<String> names = object.parse().getAsJsonObject().keySet().stream()
+        Place node = tree.head().place(path);
+        Descriptor type = node.type();
+        Message values = tree.json().parse(object.text(), type, object.name());
+        List<String> names = object.text().parse().getAsJsonObject().keySet().stream()
                 .map(member -> tree.json().field(type, member))
                 .filter(Objects::nonNull)
                 .map(FieldDescriptor::getName)
                 .toList();
-        return new Edit.Update(path, new Patch.Fields(values, names));
+        return new Parsed(new Edit.Update(path, new Patch.Fields(values, names)), object.ofFields(node.path(), values));
     }
 
     /** Returns the edit of one value. It is read here, since only the source knows its lines, and a server takes no YAML. */
-    private Edit editOfValue(FieldPath place, JsonSource source, String name, TreeConnection tree) {
+    private Parsed editOfValue(FieldPath place, SourceMap.Source source, TreeConnection tree) {
         TreeState head = tree.head();
         NestedValue present = NodeValues.toEdit(NodeValues.of(head.schema(), head.get(path, 0)), place);
         try {
-            Object value = present.read(source);
+            Object value = present.read(source.text());
             JsonSource json = value == null
                     ? null
                     : JsonSource.ofJson(present.holding(value).json());
-            return new Edit.Update(path, new Patch.Value(place, json));
+            return new Parsed(
+                    new Edit.Update(path, new Patch.Value(place, json)),
+                    source.ofValue(head.place(path).path(), present, value));
         } catch (InvalidJsonException e) {
-            throw new CommandFault(name + ", " + e.getMessage(), e);
+            throw new CommandFault(source.name() + ", " + e.getMessage(), e);
         }
     }
 

@@ -6,25 +6,43 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.DuplicateKeyException;
+import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
+import io.revtree.json.ValuePositions;
 import io.revtree.service.Outcome;
 import io.revtree.service.Place;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JSON or YAML that replaces a part of the tree: a node with everything below it, or all children of a container.
- *
- * @param name what error messages call the text
  */
-public record SubtreeText(JsonSource text, String name) {
+public final class SubtreeText {
+
+    private final JsonSource text;
+    private final String name;
+    private @Nullable SourceMap map;
+
+    /** Creates a text with the name by which errors and locations call it. */
+    public SubtreeText(JsonSource text, String name) {
+        this.text = text;
+        this.name = name;
+    }
+
+    /** Returns where the text has the value of a violation of the last {@link #put}; null if it does not have the node. */
+    public @Nullable SourceLocation locate(Violation violation) {
+        return map == null ? null : map.locate(violation);
+    }
 
     /**
      * Replaces or adds what is at a path.
@@ -33,13 +51,16 @@ public record SubtreeText(JsonSource text, String name) {
      */
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         Place place = tree.head().place(path);
+        SourceMap.Source source = new SourceMap.Source(name, text, tree.head().schema());
         try {
             if (place.isContainer()) {
                 List<Message> children = children(path, place.type(), tree.json());
                 new ChildKeys(tree, place.path(), text).checkChildren(children);
+                map = source.ofChildren(place.path(), children);
                 return write(new Edit.PutChildren(path, children), base, tree, options);
             }
             Message node = tree.json().parseWhole(text, place.type(), name);
+            map = source.ofNode(place.path(), node);
             try {
                 return write(new Edit.Put(path, node, true), base, tree, options);
             } catch (DuplicateKeyException e) {
@@ -81,6 +102,11 @@ public record SubtreeText(JsonSource text, String name) {
         @Override
         public String positionOf(String place) {
             return list.positionOf(place);
+        }
+
+        @Override
+        public ValuePositions positions() {
+            return list.positions();
         }
 
         @Override

@@ -50,13 +50,17 @@ final class YamlEvents {
 
     /** Returns where an event begins, for an error message. */
     static String position(Event event) {
+        return start(event).toString();
+    }
+
+    /** Returns where an event begins. */
+    static TextPosition start(Event event) {
         return position(event.getStartMark());
     }
 
-    private static String position(Optional<Mark> mark) {
+    private static TextPosition position(Optional<Mark> mark) {
         return mark.map(at -> new TextPosition(at.getLine() + 1, at.getColumn() + 1))
-                .orElse(new TextPosition(1, 1))
-                .toString();
+                .orElse(new TextPosition(1, 1));
     }
 
     /** Returns the exception for a problem at an event. */
@@ -93,7 +97,7 @@ final class YamlEvents {
             Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
             int space = noBreakSpace(mark.map(Mark::getLine).orElse(0));
             throw new InvalidJsonException(
-                    space < 0 ? position(mark) : TextPosition.of(text, space).toString(),
+                    (space < 0 ? position(mark) : TextPosition.of(text, space)).toString(),
                     "not YAML: " + (space < 0 ? plain(e.getProblem()) : ForeignCharacter.problem(NO_BREAK_SPACE)),
                     e);
         } catch (ReaderException e) {
@@ -104,7 +108,7 @@ final class YamlEvents {
         } catch (NumberFormatException e) {
             // The parser takes the digits of an escape for an int.
             throw new InvalidJsonException(
-                    position(reader.getMark()), "not YAML: no character has the number of this escape", e);
+                    position(reader.getMark()).toString(), "not YAML: no character has the number of this escape", e);
         }
     }
 

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
 import io.revtree.json.TextPosition;
+import io.revtree.json.ValuePositions;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.Event;
 
@@ -26,6 +27,11 @@ public final class YamlText implements JsonSource {
     @Override
     public String positionOf(String place) {
         return YamlPlace.find(place, events());
+    }
+
+    @Override
+    public ValuePositions positions() {
+        return YamlPositions.of(events());
     }
 
     @Override

@@ -1,0 +1,27 @@
+package io.revtree.cli.format;
+
+import io.revtree.Violation;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.value.SourceLocation;
+import org.jspecify.annotations.Nullable;
+
+/** Printer of violations, one on each line: {@code ! network.yaml:12:9: /devices/olt-01 vlan = 5000: too high (vlan-range)}. */
+public final class ViolationLines {
+
+    private final Output out;
+
+    public ViolationLines(Output out) {
+        this.out = out;
+    }
+
+    /** Prints a violation whose value is not from a file. */
+    public void print(Violation violation) {
+        print(violation, null);
+    }
+
+    /** Prints a violation, behind the location of its value unless that is null. */
+    public void print(Violation violation, @Nullable SourceLocation location) {
+        out.line(out.style().conflict("! " + Text.plain((location == null ? "" : location + ": ") + violation)));
+    }
+}

@@ -1,0 +1,239 @@
+package io.revtree.service.value;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
+import io.revtree.Schema;
+import io.revtree.Violation;
+import io.revtree.json.JsonSource;
+import io.revtree.json.ValuePositions;
+import io.revtree.schema.ChildField;
+import io.revtree.schema.NodeType;
+import io.revtree.value.NestedValue;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Map from the nodes and values of a tree to their places in the text that they were read from. A map does no work until its first
+ * look-up, which makes one pass through the text. Not thread-safe.
+ *
+ * <p>The messages that were read have their children and elements in the order of the text, so a look-up walks down both side by side.
+ */
+public final class SourceMap {
+
+    private final Source source;
+    private final ConfigPath path;
+
+    /** Returns the node at the path, for its declaration and the positions of the whole text. */
+    private final BiFunction<SchemaPlace, ValuePositions, Part> reader;
+
+    private @Nullable Part top;
+
+    /**
+     * A text that has been read.
+     *
+     * @param name the name of its file
+     * @param text the text
+     * @param schema the schema by which it was read
+     */
+    public record Source(String name, JsonSource text, Schema schema) {
+
+        /** Returns the map of a text that is the node at a canonical path, with everything below it. */
+        public SourceMap ofNode(ConfigPath path, Message node) {
+            return new SourceMap(this, path, (place, written) -> new Node(schema, place.type(), node, written));
+        }
+
+        /** Returns the map of a text that lists all children of a container. */
+        public SourceMap ofChildren(ConfigPath container, List<Message> children) {
+            return new SourceMap(
+                    this, container, (place, written) -> new Container(schema, place, children, written.elements(), 0));
+        }
+
+        /**
+         * Returns the map of a text that is a new child.
+         *
+         * @param siblings returns the number of children that the container had
+         */
+        public SourceMap ofAdded(ConfigPath container, Message child, LongSupplier siblings) {
+            return new SourceMap(
+                    this,
+                    container,
+                    (place, written) ->
+                            new Container(schema, place, List.of(child), List.of(written), siblings.getAsLong()));
+        }
+
+        /** Returns the map of a text with some fields of a node. The other fields have no location. */
+        public SourceMap ofFields(ConfigPath path, Message fields) {
+            return new SourceMap(
+                    this,
+                    path,
+                    (place, written) -> new Fields(new FieldPositions(NodeValues.of(schema, fields)), written));
+        }
+
+        /**
+         * Returns the map of a text that is one value of a node.
+         *
+         * @param place the place of the value in the node before the edit
+         * @param value the value that was read
+         */
+        public SourceMap ofValue(ConfigPath path, NestedValue place, @Nullable Object value) {
+            return new SourceMap(
+                    this,
+                    path,
+                    (unused, written) -> new Value(
+                            new FieldPositions(NodeValues.of(schema, place.replacedBy(value))),
+                            place.pathByPositions(),
+                            written));
+        }
+    }
+
+    private SourceMap(Source source, ConfigPath path, BiFunction<SchemaPlace, ValuePositions, Part> reader) {
+        this.source = source;
+        this.path = path;
+        this.reader = reader;
+    }
+
+    /**
+     * Returns the location of a violation's value, or of the innermost value around it if the text lacks the field.
+     *
+     * @return null if the text does not have the node
+     */
+    public @Nullable SourceLocation locate(Violation violation) {
+        ConfigPath node;
+        try {
+            node = ConfigPath.parse(violation.path());
+        } catch (InvalidPathException e) {
+            return null; // a program's check can name anything
+        }
+        if (!node.startsWith(path)) {
+            return null;
+        }
+        if (top == null) {
+            top = reader.apply(SchemaPlace.of(source.schema, path), source.text.positions());
+        }
+        Part part = top;
+        Iterator<String> below = node.segments().listIterator(path.segments().size());
+        while (part != null && below.hasNext()) {
+            part = part.child(below.next());
+        }
+        ValuePositions found = part == null ? null : part.find(violation.field());
+        return found == null ? null : new SourceLocation(source.name, found.position());
+    }
+
+    /** The part of the text that a path of the tree names. */
+    private interface Part {
+
+        /** Returns the part at the next segment of a path; null if the text does not have it. */
+        default @Nullable Part child(String segment) {
+            return null;
+        }
+
+        /** Returns the positions for a field path; null if the text says nothing about it. */
+        default @Nullable ValuePositions find(String field) {
+            return null;
+        }
+    }
+
+    private static final class Node implements Part {
+        private final Schema schema;
+        private final NodeType type;
+        private final Message message;
+        private final ValuePositions written;
+        private final FieldPositions values;
+        private final Map<String, Part> children = new HashMap<>();
+
+        Node(Schema schema, NodeType type, Message message, ValuePositions written) {
+            this.schema = schema;
+            this.type = type;
+            this.message = message;
+            this.written = written;
+            this.values = new FieldPositions(NodeValues.of(schema, message));
+        }
+
+        @Override
+        public @Nullable Part child(String segment) {
+            ChildField child = type.child(segment);
+            if (child == null) {
+                return null;
+            }
+            FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(child.number());
+            ValuePositions member = FieldPositions.member(written, field);
+            return member == null
+                    ? null
+                    : children.computeIfAbsent(
+                            segment,
+                            unused -> message.getField(field) instanceof List<?> list
+                                    ? new Container(
+                                            schema, new SchemaPlace(child.type(), child), list, member.elements(), 0)
+                                    : new Node(schema, child.type(), (Message) message.getField(field), member));
+        }
+
+        @Override
+        public ValuePositions find(String field) {
+            return values.follow(values.way(field), written);
+        }
+    }
+
+    private static final class Container implements Part {
+        private final Schema schema;
+        private final NodeType type;
+        private final List<?> messages;
+        private final List<ValuePositions> written;
+        private final Map<String, Integer> positions = new HashMap<>();
+        private final Map<Integer, Part> children = new HashMap<>();
+
+        /** Indexes children by key. Without keys, the first one has the position {@code first}. */
+        Container(Schema schema, SchemaPlace place, List<?> messages, List<ValuePositions> written, long first) {
+            this.schema = schema;
+            this.type = place.type();
+            this.messages = messages;
+            this.written = written;
+            ChildField field = Objects.requireNonNull(place.field());
+            for (int i = 0; i < written.size(); i++) {
+                Message child = (Message) messages.get(i);
+                positions.put(field.key().format(SchemaPlace.keyOf(field, child, (int) first + i, field.name())), i);
+            }
+        }
+
+        @Override
+        public @Nullable Part child(String segment) {
+            Integer position = positions.get(segment);
+            return position == null
+                    ? null
+                    : children.computeIfAbsent(
+                            position, i -> new Node(schema, type, (Message) messages.get(i), written.get(i)));
+        }
+    }
+
+    private record Fields(FieldPositions values, ValuePositions written) implements Part {
+
+        @Override
+        public @Nullable ValuePositions find(String field) {
+            Deque<NestedValue> way = values.way(field);
+            ValuePositions member = way.isEmpty() ? null : values.part(way.pop(), written);
+            return member == null ? null : values.follow(way, member);
+        }
+    }
+
+    private record Value(FieldPositions values, FieldPath place, ValuePositions written) implements Part {
+
+        @Override
+        public @Nullable ValuePositions find(String field) {
+            Deque<NestedValue> way = values.way(field);
+            if (way.isEmpty() || !way.getLast().pathByPositions().startsWith(place)) {
+                return null;
+            }
+            place.steps().forEach(unused -> way.pop());
+            return values.follow(way, written);
+        }
+    }
+}
