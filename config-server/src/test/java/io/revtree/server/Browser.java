@@ -2,41 +2,39 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.Alert;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
- * Chromium with the page of a server. Its tests take minutes, so they run on request: with {@code -Drevtree.it.page} where
+ * A user of the page of a server, in a clean {@link Chromium}. Its tests take minutes, so they run on request: with {@code -Drevtree.it.page} where
  * {@code chromium} and {@code chromedriver} are installed, and always with {@code -Drevtree.it.require=all}.
  */
 final class Browser implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
     private final ChromeDriver driver;
     private final String server;
@@ -46,56 +44,21 @@ final class Browser implements AutoCloseable {
         this.server = server;
     }
 
-    static Browser open(RevtreeServer server, boolean isDark) {
-        return open(server.uri().toString(), isDark);
+    static Browser open(RevtreeServer server) {
+        return open(server.uri().toString());
     }
 
     /** Opens a browser for the server at a URL, which may have a prefix. */
-    static Browser open(String server, boolean isDark) {
-        Assumptions.assumeTrue(
-                Boolean.getBoolean("revtree.it.page") || "all".equals(System.getProperty("revtree.it.require")),
-                "tests in a browser run on request: -Drevtree.it.page");
-        File driver = program("chromedriver");
-        File chromium = program("chromium");
-        if (driver == null || chromium == null) {
-            String missing = "chromium and chromedriver are not both installed";
-            assertThat(System.getProperty("revtree.it.require", "")).as(missing).isNotEqualTo("all");
-            Assumptions.abort(missing);
-        }
-        ChromeOptions options = new ChromeOptions()
-                .setBinary(chromium)
-                .addArguments(
-                        "--headless",
-                        "--disable-gpu",
-                        "--disable-quic",
-                        "--no-first-run",
-                        "--disable-background-networking",
-                        "--disable-component-update",
-                        "--disable-sync",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-                        "--hide-scrollbars",
-                        "--lang=en-GB");
-        if (isDark) {
-            options.addArguments("--force-dark-mode", "--blink-settings=preferredColorScheme=0");
-        }
-        if (System.getProperty("user.name").equals("root")) {
-            options.addArguments("--no-sandbox"); // Chromium does not start as root otherwise
-        }
-        ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(driver)
-                .usingAnyFreePort()
-                .build();
-        Browser browser = new Browser(new ChromeDriver(service, options), server);
+    static Browser open(String server) {
+        Browser browser = new Browser(Chromium.borrow(), server);
         browser.resize(1280, 860);
+        browser.setDark(false);
         return browser;
     }
 
-    private static @Nullable File program(String name) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(folder -> new File(folder, name))
-                .filter(File::canExecute)
-                .findFirst()
-                .orElse(null);
+    void setDark(boolean isDark) {
+        Map<String, String> scheme = Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light");
+        driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
     }
 
     void resize(int width, int height) {
@@ -110,25 +73,50 @@ final class Browser implements AutoCloseable {
 
     /** Returns the element of a CSS selector, as soon as there is one. */
     WebElement find(String selector) {
-        return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS)
-                .ignoring(WebDriverException.class) // also that of a look while the page is replaced
-                .until(now -> now.findElement(By.cssSelector(selector)));
+        return await(selector, () -> candidates(selector, "", true).findFirst().orElse(null));
     }
 
-    /** Returns the first element of a CSS selector with a text, as soon as there is one. */
+    /** Returns the first element of a CSS selector that shows a text, as soon as there is one. */
     WebElement find(String selector, String text) {
-        return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS)
-                .ignoring(StaleElementReferenceException.class, NoSuchElementException.class)
-                .until(now -> now.findElements(By.cssSelector(selector)).stream()
+        return await(
+                selector + " with " + text,
+                () -> candidates(selector, text, true)
                         .filter(element -> element.getText().contains(text))
                         .findFirst()
-                        .orElseThrow(() -> new NoSuchElementException(selector + " with " + text)));
+                        .orElse(null));
     }
 
     /** Waits until no element has a CSS selector. */
     void awaitGone(String selector) {
-        boolean unused = new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS)
-                .until(now -> now.findElements(By.cssSelector(selector)).isEmpty());
+        boolean unused = await(
+                "no " + selector,
+                () -> candidates(selector, "", false).findAny().isEmpty());
+    }
+
+    private <T> T await(String expected, Supplier<@Nullable T> look) {
+        return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS)
+                .withMessage(expected)
+                .ignoring(WebDriverException.class) // also that of a look while the page is replaced
+                .until(now -> look.get());
+    }
+
+    /**
+     * Returns the elements of a selector that may show a text; for the empty text, the first one. The page waits up to a
+     * second for them to appear or to go, which costs less than repeated commands of the driver.
+     */
+    private Stream<WebElement> candidates(String selector, String text, boolean areExpected) {
+        Object found = driver.executeAsyncScript("""
+                const [selector, text, areExpected, done] = arguments;
+                const letters = (some) => some.replace(/\\s/g, '').toLowerCase();
+                const end = performance.now() + 1000;
+                const look = () => {
+                  const found = [...document.querySelectorAll(selector)]
+                    .filter((one, i) => (text ? letters(one.innerText).includes(letters(text)) : i === 0));
+                  if (found.length > 0 === areExpected || performance.now() > end) done(found);
+                  else setTimeout(look, 20);
+                };
+                look();""", selector, text, areExpected);
+        return ((List<?>) Objects.requireNonNull(found)).stream().map(WebElement.class::cast);
     }
 
     /** Presses keys where the focus is. */
@@ -166,8 +154,9 @@ final class Browser implements AutoCloseable {
     /** Replaces the text of a field in the form. */
     void fill(String field, String text) {
         String control = "form.fields [name=" + field + "]";
-        if (!find(control).isDisplayed()) {
-            find("[data-offers=" + find(control).getDomAttribute("id") + "]").sendKeys(Keys.ENTER);
+        WebElement found = find(control);
+        if (!found.isDisplayed()) {
+            find("[data-offers=" + found.getDomAttribute("id") + "]").sendKeys(Keys.ENTER);
         }
         type(control + ":not(yaml-editor), " + control + " textarea", text);
     }
@@ -252,15 +241,30 @@ final class Browser implements AutoCloseable {
 
     /** Returns what the accessibility rules of axe find wrong on the page. */
     List<String> violations() throws IOException {
-        try (InputStream axe =
-                Browser.class.getResourceAsStream("/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js")) {
-            assertThat(axe).isNotNull();
-            Object unused = driver.executeScript(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+        if (!Boolean.TRUE.equals(driver.executeScript("return !!window.axe"))) {
+            try (InputStream axe =
+                    Browser.class.getResourceAsStream("/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js")) {
+                assertThat(axe).isNotNull();
+                String script = new String(axe.readAllBytes(), StandardCharsets.UTF_8);
+                driver.executeCdpCommand("Runtime.evaluate", Map.of("expression", script));
+            }
         }
+        return axe(Map.of());
+    }
+
+    /** Returns what axe finds wrong with the dark colours, after {@link #violations}. The scheme changes nothing else. */
+    List<String> violationsInTheDark() {
+        setDark(true);
+        List<String> found = axe(Map.of("runOnly", List.of("color-contrast", "link-in-text-block")));
+        setDark(false);
+        return found;
+    }
+
+    private List<String> axe(Map<String, Object> options) {
         Object found = driver.executeAsyncScript("""
-                const done = arguments[0];
-                axe.run().then(result => done(result.violations.map(
-                    one => one.id + ': ' + one.nodes.map(node => node.html + ' ' + node.failureSummary).join('; '))));""");
+                const [options, done] = arguments;
+                axe.run({...options, resultTypes: ['violations']}).then(result => done(result.violations.map(
+                    one => one.id + ': ' + one.nodes.map(node => node.html + ' ' + node.failureSummary).join('; '))));""", options);
         return found instanceof List<?> violations
                 ? violations.stream().map(String::valueOf).toList()
                 : List.of("axe gave no answer");
@@ -273,6 +277,6 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        driver.quit();
+        Chromium.giveBack(driver, URI.create(server).resolve("/").toString());
     }
 }

@@ -38,7 +38,7 @@ class PageBranchesIT {
     @Test
     void aMergeShowsTheNewestCommitsOfItsBranch() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             set(rollout, "planning", 300, "");
             browser.find("button", "Merge into main").click();
@@ -58,7 +58,7 @@ class PageBranchesIT {
         for (int i = 100; i < 250; i++) {
             network.root.tag("v" + i);
         }
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             browser.find(".empty", "the first 100 tags");
             assertThat(browser.all(".ref")).hasSize(101);
@@ -77,7 +77,7 @@ class PageBranchesIT {
     @Test
     void aBranchThatHasMovedIsNotDeleted() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             set(rollout, "planning", 300, "");
             browser.find("button", "Delete").click();
@@ -96,7 +96,7 @@ class PageBranchesIT {
         set(network.root.branch("rollout", "main"), "planning", 300, "");
         set(network.root, "night shift", 78, "");
         network.root.remove("/devices/olt-02");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             browser.find("main a", "Compare with main").click();
             assertThat(browser.find(".changes").getText()).contains("300").doesNotContain("78", "olt-02");

@@ -45,7 +45,7 @@ class PageChecksIT {
 
     @Test
     void violationsStandAtTheirFieldsAndPreventTheCommit() throws IOException {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices?add");
             browser.fill("id", "olt-03");
             browser.fill("vlan", "8");
@@ -76,7 +76,7 @@ class PageChecksIT {
 
     @Test
     void aRefusedCommitShowsItsViolationsAndKeepsTheInput() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices/olt-01?edit");
             browser.fill("vlan", "9");
             browser.preview();

@@ -38,7 +38,7 @@ class PageConcurrencyIT {
 
     @Test
     void anEditIsMergedWithCommitsSinceItsFormWasOpened() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");
             browser.fill("labels", "{\"mine\": \"1\"}");
             browser.fill("vlan", "43");
@@ -72,7 +72,7 @@ class PageConcurrencyIT {
     @Test
     void anUndoTakesBackOnlyTheChangeThatItShowed() {
         colleaguePatches(DEVICE + "?message=First", "{\"vlan\": 12}");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             browser.find("main button", "Undo the last change").click();
             browser.find("dialog .undone", "First");
@@ -93,7 +93,7 @@ class PageConcurrencyIT {
     @Test
     void buttonsActOnTheStateThatWasShown() {
         colleaguePatches(DEVICE, "{\"vlan\": 12, \"vendor\": \"Lumen\"}");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=main~1");
             colleaguePatches(DEVICE, "{\"vlan\": 13, \"model\": \"G5\"}");
             browser.find("button[aria-label='Put back vlan']").click();
@@ -126,7 +126,7 @@ class PageConcurrencyIT {
         for (String text : List.of("first", "second", "third")) {
             network.root.add("/notes", Note.newBuilder().setText(text).build());
         }
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/notes/1?edit");
             browser.fill("text", "edited");
             network.root.remove("/notes/0");
@@ -160,7 +160,7 @@ class PageConcurrencyIT {
     @Test
     void editsOfDifferentFieldsOfAChildWithoutAKeyAreBothKept() {
         network.root.add("/notes", Note.newBuilder().setText("first").build());
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/notes/0?edit");
             browser.fill("by", "me");
             colleaguePatches("/tree/notes/0", "{\"text\": \"theirs\"}");
@@ -185,7 +185,7 @@ class PageConcurrencyIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPruneStopsOnlyTheChangeOfAPlaceThatOthersChanged(boolean isCollected) {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");
             browser.fill("vlan", "43");
             commitAndPrune("/tree", "{\"operator\": \"one\"}", isCollected);

@@ -37,7 +37,7 @@ class PageDailyWorkIT {
                             .putLabels("serial", "SN" + i + "AF")
                             .build());
         }
-        browser = Browser.open(network.server, false);
+        browser = Browser.open(network.server);
     }
 
     @AfterAll

@@ -27,7 +27,7 @@ class PageEditorIT {
 
     @BeforeAll
     void open() {
-        browser = Browser.open(network.server, false);
+        browser = Browser.open(network.server);
     }
 
     @AfterAll

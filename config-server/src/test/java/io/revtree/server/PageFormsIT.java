@@ -33,7 +33,7 @@ class PageFormsIT {
 
     @Test
     void aNewChildNeedsItsKeyAndGetsItsReadOnlyFields() throws IOException {
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables?add");
             assertThat(browser.find("[name=id]:invalid").getDomProperty("validationMessage"))
                     .isNotEmpty();
@@ -58,7 +58,7 @@ class PageFormsIT {
     void valuesReachTheTreeAsTheyWereReadOrTyped() throws IOException {
         add("""
                 {"id": "a", "length": 120, "losses": [-0.0, 1e300], "spares": [{"serials": [18446744073709551615]}]}""");
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a?edit");
             browser.fill("item", "7");
             browser.fill("serials", "[9007199254740993]");
@@ -77,7 +77,7 @@ class PageFormsIT {
     void lineEndsAreKeptAndValuesOfDifferentTypesLookDifferent() throws IOException {
         add("""
                 {"id": "a", "elements": "a\\r\\nb\\nc\\r\\n", "url": "x\\ry\\r\\n", "extra": {"a": 8080, "b": null, "c": []}}""");
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a?edit");
             browser.find("[name=elements]").sendKeys(Keys.chord(Keys.CONTROL, Keys.END), "d\ne");
             browser.fill("extra", "{\"a\": \"8080\", \"b\": \"\", \"c\": {}}");
@@ -94,7 +94,7 @@ class PageFormsIT {
     @Test
     void aConflictShowsTheMemberOfAOneofThatEachSideHas() {
         add("{\"id\": \"a\", \"url\": \"first\"}");
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a?edit");
             browser.fill("url", "mine");
             site.patch("/v1/tree/cables/a", "{\"socket\": \"theirs\"}");
@@ -111,7 +111,7 @@ class PageFormsIT {
         site.patch("/v1/tree/cables/a", "{\"twin\": {\"length\": 5}}");
         site.patch("/v1/tree/cables/a?message=cleared", "{\"twin\": {\"item\": null}}");
         site.patch("/v1/tree/cables/a", "{\"length\": 9}");
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a");
             assertThat(browser.find("main tr", "twin").getText()).contains("cleared");
             browser.find("button[aria-label='Put back twin']").click();
@@ -124,7 +124,7 @@ class PageFormsIT {
     @Test
     void aWrongValueIsMarkedUntilItIsCorrected() {
         add("{\"id\": \"a\"}");
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a?edit");
             browser.fill("length", "12x");
             browser.find("form.fields button.main").click();
@@ -146,7 +146,7 @@ class PageFormsIT {
     @Test
     void inputIsLeftOnlyAfterAQuestionAndIsThereOnTheWayBack() {
         add("{\"id\": \"a\"}");
-        try (Browser browser = Browser.open(site.server, false)) {
+        try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a");
             browser.find("main a", "Edit").click();
             browser.fill("length", "12");

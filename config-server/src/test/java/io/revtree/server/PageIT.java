@@ -35,8 +35,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -84,8 +82,8 @@ class PageIT {
 
     @Test
     void aFieldIsPutBackByTwoClicksAndEverybodySeesIt() {
-        try (Browser operator = Browser.open(network.server, false);
-                Browser colleague = Browser.open(network.server, false)) {
+        try (Browser operator = Browser.open(network.server);
+                Browser colleague = Browser.open(network.server)) {
             colleague.go(DEVICE);
             operator.go("/tree/");
             operator.find(".children a", "devices").click();
@@ -116,7 +114,7 @@ class PageIT {
 
     @Test
     void anEditIsShownBeforeItIsMade() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");
             WebElement vlan = browser.find("input[name=vlan]");
             vlan.clear();
@@ -135,7 +133,7 @@ class PageIT {
     @Test
     void anEditLeavesOtherFieldsAsTheyAre() {
         edit("Bruno", "Import", device -> device.setVendor("Lumen\r\nFaro").setAdminStateValue(9));
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");
             assertThat(browser.find("[name=admin_state]").getDomProperty("value"))
                     .isEqualTo("9");
@@ -153,7 +151,7 @@ class PageIT {
 
     @Test
     void aFormDoesNotKeepWhatWasTypedIntoAnother() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");
             browser.find("[name=serial_number]");
             browser.find("input[type=search]").sendKeys("/devices/olt-02", Keys.ENTER);
@@ -173,7 +171,7 @@ class PageIT {
 
     @Test
     void aTextCanHaveSeveralLines() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/notes?add=1");
             browser.find("[name=by]").sendKeys("Anna");
             browser.find("form.fields [name=text]")
@@ -192,7 +190,7 @@ class PageIT {
 
     @Test
     void aPreviewHasNoLinksThatWouldLeaveIt() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             browser.find("button[aria-label='Put back vlan']").click();
 
@@ -205,7 +203,7 @@ class PageIT {
     void aPlaceIsUpdatedWhileCommitsGoOn() {
         AtomicInteger vlan = new AtomicInteger(7_000_000);
         ScheduledExecutorService program = Executors.newSingleThreadScheduledExecutor();
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             ScheduledFuture<?> unused = program.scheduleAtFixedRate(
                     () -> edit("program", "Count", device -> device.setVlan(vlan.incrementAndGet())),
@@ -220,8 +218,8 @@ class PageIT {
 
     @Test
     void aCommitDoesNotGetInTheWayOfALink() {
-        try (Browser browser = Browser.open(network.server, false);
-                Browser colleague = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server);
+                Browser colleague = Browser.open(network.server)) {
             colleague.go(DEVICE);
             browser.go("/tree/devices");
             browser.hold("/v1/blame");
@@ -238,7 +236,7 @@ class PageIT {
 
     @Test
     void theFocusStaysOnItsLineWhenOthersAppear() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices");
             browser.press(Keys.TAB, Keys.ENTER); // skips the bar at the top
             browser.press(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
@@ -259,7 +257,7 @@ class PageIT {
                 "Anna",
                 "Name the vendor",
                 device -> device.setVendor("Fjord Optics").setVlan(7));
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             for (String text : List.of(
                     "vendor=Fjord Optics",
                     "vendor=\"Fjord Optics\"",
@@ -277,7 +275,7 @@ class PageIT {
 
     @Test
     void aSearchThatIsLateDoesNotTakeTheUserAway() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/");
             browser.hold("/v1/exists");
             browser.press("/", "olt-01", Keys.ENTER);
@@ -297,7 +295,7 @@ class PageIT {
                         .withoutLogin("anna")
                         .stopIdleMillis(1)
                         .start();
-                Browser browser = Browser.open(server, false)) {
+                Browser browser = Browser.open(server)) {
             browser.go("/tree/devices");
             browser.find("input[name=key]").sendKeys("onu-07", Keys.ENTER);
             browser.find("main a", "Show from the first");
@@ -313,7 +311,7 @@ class PageIT {
     @Test
     void aNewTagNeverMovesAnother() {
         Commit tagged = network.root.tag("release-1", "main~1");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             browser.all("input[name=ref]").get(1).sendKeys("release-1", Keys.ENTER);
 
@@ -325,7 +323,7 @@ class PageIT {
     @Test
     void fieldsOfAnEarlierStateArePutBackOneByOne() {
         String first = network.root.at("main~2").commit().id().toString();
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=" + first);
             assertThat(browser.find("main tr", "vlan").getText()).contains("7").contains("now 12");
             browser.find("button[aria-label='Put back vlan']").click();
@@ -343,7 +341,7 @@ class PageIT {
         network.root
                 .with(CommitOptions.standard().author("Carla").message("Scrap it"))
                 .remove("/devices/olt-02");
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices/olt-02");
             assertThat(browser.find("main").getText())
                     .contains("It was removed")
@@ -358,7 +356,7 @@ class PageIT {
 
     @Test
     void theHistoryOfTheTreeNamesWhatEachCommitChanged() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/log");
             assertThat(browser.find(".log li", "Bruno").getText())
                     .contains("/devices/olt-01")
@@ -373,7 +371,7 @@ class PageIT {
     @Test
     void anEarlierStateIsNamedByItsCommit() {
         String id = network.root.at("main~1").commit().id().toString();
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=" + id);
             assertThat(browser.find("[role=status]").getText())
                     .contains("Bruno")
@@ -392,7 +390,7 @@ class PageIT {
                         "/devices/olt-01",
                         Device.class,
                         device -> device.toBuilder().setVlan(300).build());
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/?at=rollout");
             browser.press("/", "olt-01", Keys.ENTER);
             assertThat(browser.find("main tr", "vlan").getText()).contains("300");
@@ -402,7 +400,7 @@ class PageIT {
 
     @Test
     void aLongChangeIsShownFromItsBeginning() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.resize(1280, 500);
             browser.go(DEVICE + "?at=main~2");
             browser.find("button", "Make it like this").click();
@@ -420,7 +418,7 @@ class PageIT {
     void aNodeIsShownWhoseHistoryWasPruned() {
         Pruned unusedPruned = network.root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
         Collected unusedCollected = network.root.collectGarbage();
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             assertThat(browser.find("main tr", "vlan").getText()).contains("12");
             assertThat(browser.all("button[aria-label='Put back vlan']")).isEmpty();
@@ -440,7 +438,7 @@ class PageIT {
                 Device.class,
                 device -> device.toBuilder().setVlan(300).build());
         edit("Bruno", "Try VLAN 13", device -> device.setVlan(13));
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             browser.find("button", "Merge into main").click();
             assertThat(browser.find("dialog button.main").isEnabled()).isFalse();
@@ -459,7 +457,7 @@ class PageIT {
         edit(rollout, "/devices/olt-01", device -> device.setVlan(300));
         edit(rollout, "/devices/olt-02", device -> device.setVlan(300));
         edit("Bruno", "Try VLAN 13", device -> device.setVlan(13));
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             browser.find("button", "Merge into main").click();
             browser.find("dialog label", "Take rollout").click();
@@ -488,7 +486,7 @@ class PageIT {
             edit(rollout, path, device -> device.setVlan(300));
             edit(network.root, path, device -> device.setVlan(13));
         }
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/branches");
             browser.find("button", "Merge into main").click();
             browser.find("dialog label", "Take rollout");
@@ -507,7 +505,7 @@ class PageIT {
 
     @Test
     void theTreeIsWalkedByKeys() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/");
             browser.find(".children a", "devices");
             browser.press(Keys.TAB, Keys.ENTER); // skips the bar at the top
@@ -537,7 +535,7 @@ class PageIT {
                         .withoutLogin("anna")
                         .stopIdleMillis(1)
                         .start();
-                Browser browser = Browser.open(server, false)) {
+                Browser browser = Browser.open(server)) {
             browser.go("/tree/");
             browser.find("h1", "north");
             store.chance(Call.READ_REF, Fault.UNAVAILABLE, 1);
@@ -550,7 +548,7 @@ class PageIT {
 
     @Test
     void anAnswerThatBreaksOffIsAskedForAgain() {
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             browser.breakOff("/v1/branches");
             browser.find("nav a", "Branches").click();
@@ -564,7 +562,7 @@ class PageIT {
         List<String> keys = List.of("..", "<img src=x onerror=alert(1)>", "北京/中心, 二层", "محطة", "a%20b?c#d&e=f");
         network.root.transactVoid(transaction -> keys.forEach(key ->
                 transaction.add("/devices", Device.newBuilder().setId(key).build())));
-        try (Browser browser = Browser.open(network.server, false)) {
+        try (Browser browser = Browser.open(network.server)) {
             for (String key : keys) {
                 browser.go("/tree/devices");
                 browser.find("tbody a", key).click();
@@ -577,8 +575,8 @@ class PageIT {
     @Test
     void aLinkThatWasUsedSaysSo() throws IOException {
         try (ServedNetwork guarded = new ServedNetwork(builder -> builder.tokens(tokens()));
-                Browser first = Browser.open(guarded.server, false);
-                Browser second = Browser.open(guarded.server, false)) {
+                Browser first = Browser.open(guarded.server);
+                Browser second = Browser.open(guarded.server)) {
             URI link = guarded.server.loginUri("anna");
             first.go(link.getPath() + "?" + link.getQuery());
             first.find("h1", "north");
@@ -592,7 +590,7 @@ class PageIT {
     @Test
     void whoMayOnlyReadGetsNoButtonsThatWrite() throws IOException {
         try (ServedNetwork guarded = new ServedNetwork(builder -> builder.tokens(tokens()));
-                Browser browser = Browser.open(guarded.server, false)) {
+                Browser browser = Browser.open(guarded.server)) {
             browser.go(DEVICE);
             browser.find("input[name=token]").sendKeys(tokens().add("rita", Role.READ));
             browser.find("button.main").click();
@@ -606,7 +604,7 @@ class PageIT {
     @Test
     void aUserLogsOut() throws IOException {
         try (ServedNetwork guarded = new ServedNetwork(builder -> builder.tokens(tokens()));
-                Browser browser = Browser.open(guarded.server, false)) {
+                Browser browser = Browser.open(guarded.server)) {
             URI link = guarded.server.loginUri("anna");
             browser.go(link.getPath() + "?" + link.getQuery());
 
@@ -622,10 +620,9 @@ class PageIT {
         return new TokenFile(Path.of("target", "page-tokens"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void thePageIsAccessible(boolean isDark) throws IOException {
-        try (Browser browser = Browser.open(network.server, isDark)) {
+    @Test
+    void thePageIsAccessibleInLightAndDarkColours() throws IOException {
+        try (Browser browser = Browser.open(network.server)) {
             for (String place : new String[] {
                 "/tree/",
                 "/tree/devices",
@@ -641,11 +638,13 @@ class PageIT {
             }) {
                 browser.go(place);
                 assertThat(browser.violations()).as(place).isEmpty();
+                assertThat(browser.violationsInTheDark()).as(place).isEmpty();
             }
             browser.go(DEVICE);
             browser.find("button[aria-label='Put back vlan']").click();
             browser.find("dialog[open]");
             assertThat(browser.violations()).as("the dialog").isEmpty();
+            assertThat(browser.violationsInTheDark()).as("the dialog").isEmpty();
         }
     }
 }

@@ -25,7 +25,7 @@ class PageNestedIT {
     @BeforeAll
     void open() {
         gateway = GatewayTree.serve();
-        browser = Browser.open(gateway.server, false);
+        browser = Browser.open(gateway.server);
     }
 
     @AfterAll

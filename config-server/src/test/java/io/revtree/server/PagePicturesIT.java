@@ -40,7 +40,7 @@ class PagePicturesIT {
                         .withoutLogin("Anna")
                         .stopIdleMillis(1)
                         .start();
-                Browser browser = Browser.open(server, false)) {
+                Browser browser = Browser.open(server)) {
             makeHistory(root);
             browser.resize(1100, 930);
             browser.go("/tree" + DEVICE);
@@ -61,7 +61,7 @@ class PagePicturesIT {
     @Test
     void picturesShowNestedValuesAndTheirDifferences() throws IOException {
         try (ServedNetwork gateway = GatewayTree.serve();
-                Browser browser = Browser.open(gateway.server, false)) {
+                Browser browser = Browser.open(gateway.server)) {
             ConfigRoot root = gateway.root;
             GatewayTree.commit(root, "Anna", "Import the gateway", "public", "/api api", "/shop shop", "/ web");
             String commit = GatewayTree.commit(

@@ -21,7 +21,7 @@ class PagePrefixIT {
         try (ServedNetwork network =
                         new ServedNetwork(builder -> builder.tokens(new TokenFile(folder.resolve("tokens"))));
                 PrefixProxy proxy = new PrefixProxy("/some/tree", network.server.uri());
-                Browser browser = Browser.open(proxy.url(), false)) {
+                Browser browser = Browser.open(proxy.url())) {
             for (String key : List.of("..", "a/b")) {
                 network.root.add("/devices", Device.newBuilder().setId(key).build());
             }
