@@ -9,7 +9,9 @@ import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
+import io.revtree.Reference;
 import io.revtree.Schema;
+import io.revtree.Violations;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.RequestException;
@@ -18,7 +20,9 @@ import io.revtree.service.request.TextSearch;
 import io.revtree.service.value.NodeValues;
 import io.revtree.value.NestedValue;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -87,6 +91,37 @@ public interface TreeState {
      * @param limit the greatest number of matches
      */
     TextMatches search(TextSearch search, int limit);
+
+    /**
+     * Reports all violations of the tree's rules in this state, while they are found. A tree without rules has none.
+     *
+     * @param out takes each violation
+     */
+    void checkRules(Violations out);
+
+    /**
+     * Reports the references to a place and to the nodes below it, while they are found.
+     *
+     * @param path the node or the container
+     * @param out takes each reference
+     */
+    void referencesTo(String path, Consumer<Reference> out);
+
+    /**
+     * Returns the references that the own fields of a node make.
+     *
+     * @param path the node
+     * @return the references; none if there is no node at the path
+     */
+    List<Reference> referencesFrom(String path);
+
+    /**
+     * Returns the containers to which a node can refer.
+     *
+     * @param path the node, which need not exist; or a container, for a new child of it
+     * @return the path of each container by the full name of the field that refers to it
+     */
+    Map<String, String> referredContainers(String path);
 
     /** Returns the commits that a query selects among this one and its first parents, newest first. */
     Stream<Commit> log(LogQuery query);

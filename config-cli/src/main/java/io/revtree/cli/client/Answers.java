@@ -16,6 +16,7 @@ import io.revtree.ConflictValue;
 import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
+import io.revtree.Reference;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import io.revtree.Violation;
@@ -193,6 +194,10 @@ record Answers(Schemas schemas) {
                 text(violation, "rule"),
                 text(violation, "message"),
                 textOrNull(violation, "value"));
+    }
+
+    static Reference reference(JsonObject reference) {
+        return new Reference(text(reference, "path"), text(reference, "field"), text(reference, "target"));
     }
 
     /** Reads the changes that an answer shows, and all that would prevent their commit. */

@@ -10,7 +10,9 @@ import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.PageRequest;
+import io.revtree.Reference;
 import io.revtree.Schema;
+import io.revtree.Violations;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
@@ -19,15 +21,19 @@ import io.revtree.service.TreeState;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import io.revtree.store.StoreException;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -180,6 +186,41 @@ class RemoteState implements TreeState {
                                         (int) Answers.number(item, "count"))),
                         (int) Answers.number(part, "searched"),
                         part.has("after") ? Answers.text(part, "after") : null));
+    }
+
+    @Override
+    public void checkRules(Violations out) {
+        forEach(read("violations", null), "violations", item -> out.add(Answers.violation(item)));
+    }
+
+    @Override
+    public void referencesTo(String path, Consumer<Reference> out) {
+        forEach(read("references", path), "to", item -> out.accept(Answers.reference(item)));
+    }
+
+    @Override
+    public List<Reference> referencesFrom(String path) {
+        return connection.json(
+                read("references", path).with("limit", 0), answer -> Answers.list(answer, "from", Answers::reference));
+    }
+
+    @Override
+    public Map<String, String> referredContainers(String path) {
+        return connection.json(
+                read("references", path).with("limit", 0),
+                answer -> Answers.member(answer, "containers").getAsJsonObject().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, entry -> entry.getValue().getAsString())));
+    }
+
+    /** Passes on each item of a list that comes in one answer, however long it is. */
+    private void forEach(ApiRequest request, String list, Consumer<JsonObject> action) {
+        try (SpooledAnswer answer = connection.send(
+                request, "application/json", response -> new SpooledAnswer(Connection.body(response)))) {
+            answer.forEach(list, item -> action.accept(item.getAsJsonObject()));
+        } catch (IOException e) {
+            throw new StoreException("a temporary file was not closed: " + e.getMessage(), e);
+        }
     }
 
     @Override

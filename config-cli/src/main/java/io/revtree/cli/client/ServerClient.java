@@ -1,5 +1,6 @@
 package io.revtree.cli.client;
 
+import com.google.gson.JsonElement;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -107,9 +108,12 @@ public final class ServerClient implements TreeService, AutoCloseable {
     @Override
     public Comparison diff(DiffRequest request) {
         return checked().send(comparing(request), "application/json", response -> {
-            RemoteDiff diff = new RemoteDiff(Connection.body(response), answers);
+            SpooledAnswer diff = new SpooledAnswer(Connection.body(response));
             closeLater(diff);
-            return new Comparison(diff, diff.mergeBase());
+            JsonElement mergeBase = diff.first("merge_base");
+            return new Comparison(
+                    action -> diff.forEach("changes", change -> action.accept(answers.change(answers.object(change)))),
+                    mergeBase == null ? null : Answers.commit(mergeBase));
         });
     }
 

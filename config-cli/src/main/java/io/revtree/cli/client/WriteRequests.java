@@ -29,6 +29,8 @@ record WriteRequests(JsonCodec codec) {
         return route(write)
                 .with("branch", branch)
                 .flag("dry_run", options.isDryRun())
+                .flag("ignore_rules", options.ignoresRules())
+                .flag("keep_violations", options.keepsViolations())
                 .with("expect", options.expect())
                 // The refusal of an unexpected change has all that the commit would change.
                 .with("changes", options.expect() == null ? options.changesMax() : Integer.MAX_VALUE)
@@ -132,6 +134,8 @@ record WriteRequests(JsonCodec codec) {
             out.endArray();
         } else if (edit instanceof Edit.Update update) {
             patch(out, update.patch());
+        } else if (edit instanceof Edit.Move move) {
+            out.name("op").value("move").name("to").value(move.newPath());
         } else {
             out.name("op").value("remove");
         }

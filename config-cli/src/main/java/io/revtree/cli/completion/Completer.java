@@ -152,7 +152,8 @@ final class Completer {
             case "TAG" -> inTree(word, tree -> refs(tree, RefKind.TAG, word));
             case "REV", "FROM", "TO" ->
                 inTree(word, tree -> Stream.concat(refs(tree, RefKind.BRANCH, word), refs(tree, RefKind.TAG, word)));
-            case "PATH", "CONTAINER", "PATTERN" -> inTree("", tree -> PathCompletion.of(tree, word).stream());
+            case "PATH", "NEW_PATH", "CONTAINER", "PATTERN" ->
+                inTree("", tree -> PathCompletion.of(tree, word).stream());
             case "SIDE[:PATH]" -> sides(word);
             case "FIELD" -> fields(word, false);
             case "FIELD=VALUE" -> fields(word, true);

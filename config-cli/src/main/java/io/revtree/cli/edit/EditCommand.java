@@ -93,7 +93,8 @@ public final class EditCommand extends CommitCommand {
         // the user types.
         try (TreeConnection tree = open()) {
             Write nothing = new Write.Merge(tree.head().commit().id().toString());
-            Outcome unused = tree.head().write(nothing, new WriteOptions(null, true, null, Choices.NONE, 0, null));
+            WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 0, null);
+            Outcome unused = tree.head().write(nothing, dryRun.waiving(ignoresRules(), false));
             return resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
         }
     }

@@ -8,6 +8,7 @@ import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.ConflictLines;
@@ -53,6 +54,9 @@ public abstract class CommitCommand extends ServiceCommand {
     @Mixin
     private ExpectOption expect = new ExpectOption();
 
+    @Mixin
+    private IgnoreRulesOption ignoreRules = new IgnoreRulesOption();
+
     /** Creates a command, whose options picocli sets. */
     protected CommitCommand() {}
 
@@ -64,6 +68,11 @@ public abstract class CommitCommand extends ServiceCommand {
     /** Returns whether nothing is to be committed. */
     protected final boolean isDryRun() {
         return dryRun;
+    }
+
+    /** Returns whether the rules of the tree are to refuse nothing. */
+    protected final boolean ignoresRules() {
+        return ignoreRules.isGiven();
     }
 
     /** Returns the value of {@code -m}. */
@@ -84,7 +93,8 @@ public abstract class CommitCommand extends ServiceCommand {
      */
     protected final WriteOptions options(@Nullable String otherwise, Choices choices, boolean isCounted) {
         int changesMax = dryRun ? Integer.MAX_VALUE : isCounted ? 1 : 0;
-        return new WriteOptions(message == null ? otherwise : message, dryRun, expect.id(), choices, changesMax, null);
+        return new WriteOptions(message == null ? otherwise : message, dryRun, expect.id(), choices, changesMax, null)
+                .waiving(ignoresRules(), false);
     }
 
     /**

@@ -26,6 +26,7 @@ record CallCost(Exchange exchange, long workBytesMax) {
     private static final int PATH_TAG = lengthDelimited(Edit.PATH_FIELD_NUMBER);
     private static final int SET_TAG = lengthDelimited(Edit.SET_FIELD_NUMBER);
     private static final int ASSIGN_TAG = lengthDelimited(Edit.ASSIGN_FIELD_NUMBER);
+    private static final int MOVE_TAG = lengthDelimited(Edit.MOVE_TO_FIELD_NUMBER);
 
     private static int lengthDelimited(int field) {
         return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
@@ -57,6 +58,7 @@ record CallCost(Exchange exchange, long workBytesMax) {
             return cost;
         }
         EditedNodes nodes = new EditedNodes(head);
+        boolean hasMove = false;
         CodedInputStream edits = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
         while (skipTo(EDIT_TAG, edits)) {
             int outer = edits.pushLimit(edits.readRawVarint32());
@@ -70,10 +72,14 @@ record CallCost(Exchange exchange, long workBytesMax) {
                             .mapToLong(CallCost::ofAssignment)
                             .sum();
                 } else {
+                    hasMove |= tag == MOVE_TAG;
                     edits.skipField(tag);
                 }
             }
             edits.popLimit(outer);
+        }
+        if (hasMove) {
+            nodes.addReferrers();
         }
         return nodes.addedTo(cost, EditedNodes.PER_EDITED_BYTE, workBytesMax);
     }

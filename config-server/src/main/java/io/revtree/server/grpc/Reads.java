@@ -12,6 +12,7 @@ import io.revtree.FoundNode;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.PageRequest;
+import io.revtree.Reference;
 import io.revtree.TransactionId;
 import io.revtree.server.message.Fields;
 import io.revtree.server.message.LeafMessages;
@@ -32,7 +33,7 @@ import io.revtree.service.value.NodeValues;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.BlameResponse;
-import io.revtree.v1.TreeProtos.Change;
+import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.FindRequest;
 import io.revtree.v1.TreeProtos.FindResponse;
@@ -42,6 +43,7 @@ import io.revtree.v1.TreeProtos.GetSchemaResponse;
 import io.revtree.v1.TreeProtos.GetTransactionRequest;
 import io.revtree.v1.TreeProtos.GetTransactionResponse;
 import io.revtree.v1.TreeProtos.Item;
+import io.revtree.v1.TreeProtos.ListReferencesRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.ListRefsResponse;
 import io.revtree.v1.TreeProtos.ListRequest;
@@ -147,6 +149,25 @@ final class Reads {
         return response.build();
     }
 
+    static void check(TreeService tree, CheckRequest request, Consumer<Message> out) {
+        tree.at(optional(request.getAt())).checkRules(violation -> out.accept(TreeMessages.violation(violation)));
+    }
+
+    static void references(TreeService tree, ListReferencesRequest request, Consumer<Message> out) {
+        TreeState state = tree.at(optional(request.getAt()));
+        String path = required("path", request.getPath());
+        Consumer<Reference> send = reference -> out.accept(TreeProtos.Reference.newBuilder()
+                .setPath(reference.path())
+                .setField(reference.field())
+                .setTarget(reference.target())
+                .build());
+        if (request.getOutgoing()) {
+            state.referencesFrom(path).forEach(send);
+        } else {
+            state.referencesTo(path, send);
+        }
+    }
+
     static LogResponse log(TreeService tree, LogRequest request) {
         int limit = Fields.limit(request.getLimit());
         TreeState state = tree.at(optional(request.getAt()));
@@ -179,7 +200,7 @@ final class Reads {
     }
 
     /** Passes on each change while it is computed, since all may not fit into memory. */
-    static void diff(TreeService tree, TreeProtos.DiffRequest request, Consumer<Change> out) {
+    static void diff(TreeService tree, TreeProtos.DiffRequest request, Consumer<Message> out) {
         DiffRequest diff = new DiffRequest(
                 required("from", request.getFrom()),
                 optional(request.getTo()),
@@ -214,6 +235,7 @@ final class Reads {
                 .setContainer(place.isContainer())
                 .setRoot(state.schema().root().getFullName())
                 .setFiles(state.schema().files())
+                .setHasRules(state.schema().hasRules())
                 .build();
     }
 

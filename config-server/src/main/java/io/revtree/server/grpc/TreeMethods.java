@@ -19,6 +19,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.BlameRequest;
+import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
 import io.revtree.v1.TreeProtos.DiffRequest;
@@ -26,6 +27,7 @@ import io.revtree.v1.TreeProtos.FindRequest;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.GetSchemaRequest;
 import io.revtree.v1.TreeProtos.GetTransactionRequest;
+import io.revtree.v1.TreeProtos.ListReferencesRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.ListRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
@@ -42,6 +44,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +85,9 @@ final class TreeMethods {
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
                 write("CreateBranch", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.BRANCH)),
                 write("DeleteBranch", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.BRANCH)),
-                method("Diff", DiffRequest.getDefaultInstance(), TreeMethods::diff),
+                stream("Diff", DiffRequest.getDefaultInstance(), Reads::diff),
+                stream("Check", CheckRequest.getDefaultInstance(), Reads::check),
+                stream("ListReferences", ListReferencesRequest.getDefaultInstance(), Reads::references),
                 method("Watch", WatchRequest.getDefaultInstance(), watches::open));
     }
 
@@ -138,9 +143,17 @@ final class TreeMethods {
         }
     }
 
-    private static void diff(DiffRequest request, StreamObserver<byte[]> out) {
-        Reads.diff(Exchange.current().tree(), request, change -> send(change, out));
-        out.onCompleted();
+    /** Translation of a read whose answers are sent while they are found. */
+    private interface StreamedRead<Q> {
+        void answer(TreeService tree, Q request, Consumer<Message> out);
+    }
+
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> stream(
+            String name, Q prototype, StreamedRead<Q> translation) {
+        return method(name, prototype, (request, out) -> {
+            translation.answer(Exchange.current().tree(), request, answer -> send(answer, out));
+            out.onCompleted();
+        });
     }
 
     private static void send(Message message, StreamObserver<byte[]> out) {

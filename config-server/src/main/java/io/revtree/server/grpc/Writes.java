@@ -46,26 +46,28 @@ final class Writes {
     private Writes() {}
 
     static CommitResult commit(Exchange call, CommitRequest request) {
-        TreeHead head = call.head(request.getBranch());
         Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices);
-        return TreeMessages.result(head.write(new MessageEdits(head).read(request), options));
+        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
+                .waiving(request.getIgnoreRules(), false);
+        return write(call, request.getBranch(), head -> new MessageEdits(head).read(request), options);
     }
 
     static CommitResult restore(Exchange call, RestoreRequest request) {
         Write restore = new Write.Restore(
                 required("path", request.getPath()), required("rev", request.getRev()), optional(request.getBase()));
         Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices);
-        return TreeMessages.result(call.head(request.getBranch()).write(restore, options));
+        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
+                .waiving(request.getIgnoreRules(), false);
+        return write(call, request.getBranch(), head -> restore, options);
     }
 
     static CommitResult undo(Exchange call, UndoRequest request) {
         FieldPath field = request.getField().isEmpty() ? null : NodeValues.path(request.getField());
         Write undo = new Write.Undo(required("path", request.getPath()), field);
         Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices);
-        return TreeMessages.result(call.head(request.getBranch()).write(undo, options));
+        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
+                .waiving(request.getIgnoreRules(), false);
+        return write(call, request.getBranch(), head -> undo, options);
     }
 
     static CommitResult merge(Exchange call, MergeRequest request) {
@@ -83,8 +85,16 @@ final class Writes {
     private static CommitResult merging(Exchange call, MergeRequest request, Function<String, Write> ofRevision) {
         Write write = ofRevision.apply(required("rev", request.getRev()));
         Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices);
-        return TreeMessages.result(call.head(request.getBranch()).write(write, options));
+        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
+                .waiving(request.getIgnoreRules(), request.getKeepViolations());
+        return write(call, request.getBranch(), head -> write, options);
+    }
+
+    private static CommitResult write(
+            Exchange call, String branch, Function<TreeHead, Write> write, WriteOptions options) {
+        call.caller().requireRoleFor(options);
+        TreeHead head = call.head(branch);
+        return TreeMessages.result(head.write(write.apply(head), options));
     }
 
     private static Choices choices(List<String> take, String onto) {
@@ -153,6 +163,7 @@ final class Writes {
                                     value(edit.getPatch(), path, name),
                                     edit.getFields().getPathsList()));
                 case REMOVE -> new Edit.Remove(path);
+                case MOVE_TO -> new Edit.Move(path, required("move_to", edit.getMoveTo()));
                 case ASSIGN -> {
                     Fields.refuseUnknown(edit.getAssign());
                     yield new Edit.Update(
@@ -160,7 +171,8 @@ final class Writes {
                 }
                 case SET -> new Edit.Update(path, patchOf(edit.getSet(), name));
                 case EDIT_NOT_SET ->
-                    throw RequestException.malformed(name + " lacks put, put_all, patch, add, remove, assign or set");
+                    throw RequestException.malformed(
+                            name + " lacks put, put_all, patch, add, remove, assign, set or move_to");
             };
         }
 

@@ -61,6 +61,8 @@ public final class JsonCost {
     /** True if an edit has a field path, which can lead into free JSON. */
     private boolean hasFieldPath;
 
+    private boolean hasMove;
+
     /** The depth of the member whose value is free-form; greater than all outside of such a value. */
     private int freeFormDepth = Integer.MAX_VALUE;
 
@@ -109,9 +111,11 @@ public final class JsonCost {
         return cost + encoded + (long) yaml.length() * PER_BYTE_OF_YAML;
     }
 
-    /** Passes on the path of each edit in the body of a commit. */
-    static void forEachEditedPath(byte[] json, Consumer<String> action) {
-        long unused = new JsonCost(json, null, action).scan();
+    /** Passes on the path of each edit in the body of a commit. Returns whether an edit is a move. */
+    static boolean forEachEditedPath(byte[] json, Consumer<String> action) {
+        JsonCost body = new JsonCost(json, null, action);
+        long unused = body.scan();
+        return body.hasMove;
     }
 
     private long scan() {
@@ -171,6 +175,7 @@ public final class JsonCost {
         if (member.equals("path") && depth == EDIT_DEPTH && length <= PATH_BYTES_MAX) {
             editedPaths.accept(text(start, length));
         }
+        hasMove |= member.equals("to") && depth == EDIT_DEPTH;
         hasFieldPath |= member.equals("field") && depth == EDIT_DEPTH;
         boolean isEncoded = member.equals("@unknown") || (member.equals("@base64") && !isOpaque);
         cost += prices.scalar + (isEncoded ? (long) length * PER_BYTE_OF_ENCODED_FIELDS : 0);

@@ -3,6 +3,7 @@ package io.revtree.server.login;
 import io.revtree.server.Role;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
+import io.revtree.service.request.WriteOptions;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
@@ -27,10 +28,29 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
      * @throws Refusal if the caller's role does not include the one given
      */
     public void require(Role needed) {
+        require(needed, "this");
+    }
+
+    /**
+     * Refuses exceptions from the rules of the tree to all but admins, also in a dry run.
+     *
+     * @param options the options of a write
+     * @throws Refusal if the caller's role does not allow them
+     */
+    public void requireRoleFor(WriteOptions options) {
+        if (options.ignoresRules()) {
+            require(Role.ADMIN, "ignoring the rules");
+        }
+        if (options.keepsViolations()) {
+            require(Role.ADMIN, "keeping violations");
+        }
+    }
+
+    private void require(Role needed, String action) {
         if (!role.includes(needed)) {
             throw new Refusal(
                     Reason.FORBIDDEN,
-                    name + " has the role " + role.name().toLowerCase(Locale.ROOT) + ", and this needs "
+                    name + " has the role " + role.name().toLowerCase(Locale.ROOT) + ", and " + action + " needs "
                             + needed.name().toLowerCase(Locale.ROOT) + "; use a token with that role");
         }
     }

@@ -1,6 +1,5 @@
 package io.revtree.server.resource;
 
-import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.FieldPath;
@@ -11,6 +10,7 @@ import io.revtree.TransactionId;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
+import io.revtree.server.http.StreamedList;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
@@ -19,12 +19,9 @@ import io.revtree.service.json.LeafJson;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.LogArguments;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -124,29 +121,10 @@ public final class HistoryResource {
             if (mergeBase != null) {
                 TreeJson.commit(out.name("merge_base"), mergeBase);
             }
-            int count = changes(out.name("changes"), comparison, call.json());
+            long count = StreamedList.write(
+                    out.name("changes"), comparison.changes()::forEach, Long.MAX_VALUE, call.json()::change);
             out.name("change_count").value(count);
         });
-    }
-
-    /** Writes the list of changes, and returns their number. */
-    private static int changes(JsonWriter out, Comparison comparison, TreeJson json) throws IOException {
-        AtomicInteger count = new AtomicInteger();
-        out.beginArray();
-        try {
-            comparison.changes().forEach(change -> {
-                try {
-                    json.change(out, change);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-                count.incrementAndGet();
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-        out.endArray();
-        return count.get();
     }
 
     /** Answers for each field of the node at {@code path} with the commit that set it. */

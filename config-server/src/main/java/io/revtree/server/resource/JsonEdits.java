@@ -74,6 +74,7 @@ final class JsonEdits {
             case "add" -> edit.refuseOthers("op", "path", "value", "depth", "needs_key");
             case "set", "update" -> edit.refuseOthers("op", "path", "value", "fields");
             case "assign", "replace" -> edit.refuseOthers("op", "path", "value");
+            case "move" -> edit.refuseOthers("op", "path", "to");
             default -> edit.refuseOthers("op", "path", "value", "depth");
         }
         String name = edit.required("op").text();
@@ -92,6 +93,7 @@ final class JsonEdits {
                 }
                 yield new Edit.Remove(path);
             }
+            case "move" -> new Edit.Move(path, edit.required("to").text());
             case "replace" ->
                 new Edit.PutChildren(
                         path,
@@ -133,7 +135,7 @@ final class JsonEdits {
             case "assign" -> new Patch.Assigned(texts(edit.required("value")));
             default ->
                 throw op.refusal(
-                        "there is no such op; there are patch, put, add and remove, and assign, set, update and replace");
+                        "there is no such op; there are patch, put, add, remove and move, and assign, set, update and replace");
         };
     }
 

@@ -49,6 +49,8 @@ public final class Routes {
                 new Route("GET", "/v1/keys", READ, StateResource::keys),
                 new Route("GET", "/v1/find", READ, StateResource::find),
                 new Route("GET", "/v1/search", READ, StateResource::search),
+                new Route("GET", "/v1/violations", READ, RulesResource::violations),
+                new Route("GET", "/v1/references", READ, RulesResource::references),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),
                 new Route("POST", "/v1/parse", WRITE, ParseResource::reply),
                 new Route("GET", "/v1/log", READ, HistoryResource::log),

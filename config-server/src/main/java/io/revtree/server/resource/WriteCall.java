@@ -88,7 +88,10 @@ final class WriteCall {
                 expected == null ? null : ChangeId.parse(expected),
                 choices,
                 parameters.changesMax(),
-                parameters.text("result"));
+                parameters.text("result"),
+                parameters.flag("ignore_rules"),
+                parameters.flag("keep_violations"));
+        call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();
         Outcome outcome;

@@ -1,8 +1,12 @@
 package io.revtree.server.transport;
 
 import io.revtree.ConfigException;
+import io.revtree.Reference;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Sum of the sizes of the nodes at the paths that a request edits. Used by one thread. */
@@ -17,12 +21,16 @@ public final class EditedNodes implements Consumer<String> {
     /** A JSON patch turns all fields of its node into JSON elements, and reads them again. */
     public static final int PER_PATCHED_BYTE = 64;
 
+    /** The size that a referrer counts besides its fields, since no part of the body pays for its edit. */
+    private static final int REFERRER_BYTES = 64;
+
     /** Held while a node is parsed for its size, since no memory is reserved for that yet. */
     private static final Object PARSING = new Object();
 
     private final TreeState state;
-    private int count;
+    private final List<String> paths = new ArrayList<>();
     private long bytes;
+    private int referenceCount;
 
     public EditedNodes(TreeState state) {
         this.state = state;
@@ -30,18 +38,42 @@ public final class EditedNodes implements Consumer<String> {
 
     @Override
     public void accept(String path) {
-        if (++count > Write.EDITS_MAX) { // such a commit is refused
-            return;
+        if (paths.size() < Write.EDITS_MAX) { // a commit with more is refused
+            paths.add(path);
+            bytes += size(path);
         }
+    }
+
+    /** Adds the nodes that refer to the edited ones, for a request with a move. */
+    public void addReferrers() {
+        for (String path : Set.copyOf(paths)) {
+            try {
+                if (referenceCount <= Write.EDITS_MAX) {
+                    state.referencesTo(path, this::addReferrer);
+                }
+            } catch (ConfigException | IllegalArgumentException e) {
+                // The path is malformed, which the edit itself finds out.
+            }
+        }
+    }
+
+    private void addReferrer(Reference reference) {
+        if (++referenceCount <= Write.EDITS_MAX) {
+            bytes += REFERRER_BYTES + size(reference.path());
+        }
+    }
+
+    private int size(String path) {
         try {
             if (state.exists(path)) { // reads the store, which others need not wait for
                 synchronized (PARSING) {
-                    bytes += state.get(path, 0).getSerializedSize();
+                    return state.get(path, 0).getSerializedSize();
                 }
             }
         } catch (ConfigException | IllegalArgumentException e) {
             // The path names a container or is malformed, which the edit itself finds out.
         }
+        return 0;
     }
 
     /**
@@ -49,6 +81,6 @@ public final class EditedNodes implements Consumer<String> {
      * on alone.
      */
     public long addedTo(long bodyCost, int perByte, long workBytesMax) {
-        return Math.min(bodyCost + bytes * perByte, workBytesMax);
+        return referenceCount > Write.EDITS_MAX ? workBytesMax : Math.min(bodyCost + bytes * perByte, workBytesMax);
     }
 }

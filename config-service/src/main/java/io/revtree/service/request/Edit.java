@@ -43,6 +43,14 @@ public sealed interface Edit {
     record Remove(String path) implements Edit {}
 
     /**
+     * The change of a child's key, and of all references to that child.
+     *
+     * @param path the child
+     * @param newPath its new path, in the same container
+     */
+    record Move(String path, String newPath) implements Edit {}
+
+    /**
      * A change of some own fields of a node.
      *
      * @param path the node

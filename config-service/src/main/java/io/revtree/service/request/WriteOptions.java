@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param changesMax the number of changes that the outcome shows; with 0, those of a commit are not even counted
  * @param result the path of a node that the outcome of a dry run shows with everything below it; null for none. Only edits
  *     with a base can have one
+ * @param ignoresRules whether the rules of the tree refuse nothing. A server allows this to admins only
+ * @param keepsViolations whether changed rules are accepted although the data violates them. A server allows this to admins only
  */
 public record WriteOptions(
         @Nullable String message,
@@ -20,4 +22,38 @@ public record WriteOptions(
         @Nullable ChangeId expect,
         Choices choices,
         int changesMax,
-        @Nullable String result) {}
+        @Nullable String result,
+        boolean ignoresRules,
+        boolean keepsViolations) {
+
+    /**
+     * Creates the options of a write that the rules of the tree bind.
+     *
+     * @param message the message of the commit; null for one that describes the write
+     * @param isDryRun whether the commit is only previewed
+     * @param expect the id that the change must have; null for any change
+     * @param choices the decisions of conflicts
+     * @param changesMax the number of changes that the outcome shows
+     * @param result the path of a node that the outcome of a dry run shows; null for none
+     */
+    public WriteOptions(
+            @Nullable String message,
+            boolean isDryRun,
+            @Nullable ChangeId expect,
+            Choices choices,
+            int changesMax,
+            @Nullable String result) {
+        this(message, isDryRun, expect, choices, changesMax, result, false, false);
+    }
+
+    /**
+     * Returns these options with exceptions from the rules of the tree.
+     *
+     * @param ignoring the new value of {@link #ignoresRules}
+     * @param keeping the new value of {@link #keepsViolations}
+     * @return the changed options
+     */
+    public WriteOptions waiving(boolean ignoring, boolean keeping) {
+        return new WriteOptions(message, isDryRun, expect, choices, changesMax, result, ignoring, keeping);
+    }
+}

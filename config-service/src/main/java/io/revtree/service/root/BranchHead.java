@@ -87,6 +87,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
         String message = options.message();
         ChangeId expected = options.expect();
         all = message == null ? all : all.message(message);
+        all = options.ignoresRules() ? all.ignoreRules() : all;
+        all = options.keepsViolations() ? all.keepViolations() : all;
         return expected == null ? all : all.expect(expected);
     }
 

@@ -29,7 +29,7 @@ final class ConditionCheck {
         for (Edit edit : edits) {
             if (edit instanceof Edit.Put put
                     ? put.isWhole()
-                    : edit instanceof Edit.Remove || edit instanceof Edit.PutChildren) {
+                    : edit instanceof Edit.Remove || edit instanceof Edit.Move || edit instanceof Edit.PutChildren) {
                 replaced.add(head.canonicalPath(edit.path()));
             }
         }

@@ -79,6 +79,8 @@ final class EditRun implements Consumer<ConfigTransaction> {
             add(add, transaction);
         } else if (edit instanceof Edit.Update update) {
             new Patching(transaction, update, schemaOf, codec, positions).apply();
+        } else if (edit instanceof Edit.Move move) {
+            transaction.move(move.path(), move.newPath());
         } else {
             transaction.remove(edit.path());
         }

@@ -2,6 +2,7 @@ package io.revtree.service.root;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
@@ -14,8 +15,11 @@ import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
+import io.revtree.Reference;
 import io.revtree.Schema;
+import io.revtree.Violations;
 import io.revtree.json.JsonCodec;
+import io.revtree.schema.ChildField;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
@@ -24,10 +28,15 @@ import io.revtree.service.TreeState;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import io.revtree.service.value.SchemaPlace;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The reads of one snapshot. Thread-safe. */
@@ -134,6 +143,44 @@ class SnapshotState implements TreeState {
     @Override
     public TextMatches search(TextSearch search, int limit) {
         return new TextFinder(snapshot, search).part(limit);
+    }
+
+    @Override
+    public void checkRules(Violations out) {
+        snapshot.checkRules(out);
+    }
+
+    @Override
+    public void referencesTo(String path, Consumer<Reference> out) {
+        try (Stream<Reference> references = snapshot.referencesTo(path)) {
+            references.forEachOrdered(out);
+        }
+    }
+
+    @Override
+    public List<Reference> referencesFrom(String path) {
+        return !place(path).isContainer() && snapshot.exists(path) ? snapshot.referencesFrom(path) : List.of();
+    }
+
+    @Override
+    public Map<String, String> referredContainers(String path) {
+        Place place = place(path);
+        if (!schema().hasRules()) {
+            return Map.of();
+        }
+        if (!place.isContainer()) {
+            return snapshot.referredContainers(path);
+        }
+        // Any key will do. The containers below a new child have no path yet.
+        ChildField field =
+                Objects.requireNonNull(SchemaPlace.of(schema(), place.path()).field());
+        Message empty = DynamicMessage.getDefaultInstance(place.type());
+        String child = place.path()
+                .with(field.key().format(SchemaPlace.keyOf(field, empty, 0, path)))
+                .toString();
+        Map<String, String> containers = new HashMap<>(snapshot.referredContainers(child));
+        containers.values().removeIf(container -> container.startsWith(child + "/"));
+        return containers;
     }
 
     @Override

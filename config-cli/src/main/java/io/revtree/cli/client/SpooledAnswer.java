@@ -1,11 +1,9 @@
 package io.revtree.cli.client;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
-import io.revtree.Commit;
-import io.revtree.ConfigChange;
-import io.revtree.service.Comparison;
 import io.revtree.store.StoreException;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -23,20 +21,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of {@code /v1/diff}, which may not fit into memory. It is received at once, since a server gives up on a
- * reader who pauses, as one in a pager does. A long one is kept in a temporary file. Not thread-safe.
+ * A JSON answer with a list that may not fit into memory. It is received at once, since a server gives up on a reader
+ * who pauses, as one in a pager does. A long one is kept in a temporary file. Not thread-safe.
  */
-final class RemoteDiff implements Comparison.Changes, Closeable {
+final class SpooledAnswer implements Closeable {
 
     private static final int MEMORY_BYTES_MAX = 1 << 20;
 
-    private final Answers answers;
     private final byte[] beginning;
     private final @Nullable FileChannel rest;
 
     /** Receives an answer, and closes it. */
-    RemoteDiff(InputStream answer, Answers answers) throws IOException {
-        this.answers = answers;
+    SpooledAnswer(InputStream answer) throws IOException {
         try (answer) {
             beginning = answer.readNBytes(MEMORY_BYTES_MAX);
             rest = beginning.length < MEMORY_BYTES_MAX ? null : spool(answer);
@@ -45,7 +41,7 @@ final class RemoteDiff implements Comparison.Changes, Closeable {
 
     private static FileChannel spool(InputStream answer) throws IOException {
         FileChannel file = FileChannel.open(
-                Files.createTempFile("revtree-diff", null),
+                Files.createTempFile("revtree-answer", null),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
@@ -58,26 +54,26 @@ final class RemoteDiff implements Comparison.Changes, Closeable {
         }
     }
 
-    /** Returns the merge base, which stands before the changes; null if the answer has none. */
+    /** Returns the first member of the answer; null if it has another name. */
     @Nullable
-    Commit mergeBase() throws IOException {
+    JsonElement first(String name) throws IOException {
         JsonReader in = reader();
-        return in.nextName().equals("merge_base") ? Answers.commit(JsonParser.parseReader(in)) : null;
+        return in.nextName().equals(name) ? JsonParser.parseReader(in) : null;
     }
 
-    @Override
-    public void forEach(Consumer<ConfigChange> action) {
+    /** Passes on each item of the list with a name. */
+    void forEach(String list, Consumer<JsonElement> action) {
         try {
             JsonReader in = reader();
-            while (!in.nextName().equals("changes")) {
+            while (!in.nextName().equals(list)) {
                 in.skipValue();
             }
             in.beginArray();
             while (in.hasNext()) {
-                action.accept(answers.change(answers.object(JsonParser.parseReader(in))));
+                action.accept(JsonParser.parseReader(in));
             }
         } catch (IOException | JsonParseException e) {
-            throw new StoreException("the differences that the server sent cannot be read: " + e.getMessage(), e);
+            throw new StoreException("the answer of the server cannot be read: " + e.getMessage(), e);
         }
     }
 

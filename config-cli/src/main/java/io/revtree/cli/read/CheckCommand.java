@@ -1,0 +1,66 @@
+package io.revtree.cli.read;
+
+import com.google.gson.stream.JsonWriter;
+import io.revtree.Violation;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.ViolationLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.TreeState;
+import io.revtree.service.json.TreeJson;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code check} command, which prints all violations of the tree's rules. */
+@Command(
+        name = "check",
+        description = {
+            "Print all violations of the tree's rules, one per line. The exit code is 1 if there are any.",
+            "A tree has violations after --keep-violations or --ignore-rules. They block no other commit."
+        },
+        footer = {"", "Examples:", "  revtree check", "  revtree check --at rollout --json"})
+public final class CheckCommand extends ReadCommand {
+
+    @Option(
+            names = "--json",
+            description = "Print each violation as a JSON object with path, field, rule, message and value.")
+    private boolean isJson;
+
+    private long count;
+
+    @Override
+    void read(TreeConnection tree, TreeState state, Output out) {
+        if (!state.schema().hasRules()) {
+            note("this tree has no rules, so nothing was checked; schema --rules switches on those of its protos");
+            return;
+        }
+        ViolationLines lines = new ViolationLines(out);
+        state.checkRules(violation -> {
+            count++;
+            if (isJson) {
+                out.line(json(violation));
+            } else {
+                lines.print(violation);
+            }
+        });
+        if (count > 0) {
+            out.flush();
+            throw new CommandFault(Text.count(count, "violation", "violations"));
+        }
+        note("no violations");
+    }
+
+    private static String json(Violation violation) {
+        StringWriter text = new StringWriter();
+        try (JsonWriter line = new JsonWriter(text)) {
+            TreeJson.violation(line, violation);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // a StringWriter does not throw
+        }
+        return text.toString();
+    }
+}

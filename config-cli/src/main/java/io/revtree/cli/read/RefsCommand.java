@@ -1,0 +1,48 @@
+package io.revtree.cli.read;
+
+import io.revtree.Reference;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.TreeState;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code refs} command, which prints the references to a place. */
+@Command(
+        name = "refs",
+        description = {
+            "Print the references to a node and to the nodes below it.",
+            "A line has the path of the node that refers, its field, and the path of the target, separated by tabs."
+                    + " A reference is a value of a field with the rule refers_to."
+        },
+        footer = {"", "Example: revtree refs /profiles/gold"})
+public final class RefsCommand extends ReadCommand {
+
+    @Parameters(paramLabel = "PATH", description = "The node or container.")
+    private String path = "";
+
+    @Option(names = "--outgoing", description = "Print the references that the own fields of the node make instead.")
+    private boolean isOutgoing;
+
+    @Override
+    void read(TreeConnection tree, TreeState state, Output out) {
+        checkExists(state, path);
+        Consumer<Reference> print = reference ->
+                out.line(reference.path() + "\t" + Text.plain(reference.field()) + "\t" + reference.target());
+        if (!state.schema().hasRules()) {
+            note("this tree has no rules, so no field is a reference; schema --refers-to declares one");
+        } else if (isOutgoing) {
+            if (state.place(path).isContainer()) {
+                throw new CommandFault(
+                        path + " is a container, which has no fields; name one child at " + path + "/KEY");
+            }
+            state.referencesFrom(path).forEach(print);
+        } else {
+            state.referencesTo(path, print);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.revtree.cli.write;
+
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Write;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code mv} command, which changes the key of a child and all references to it. */
+@Command(
+        name = "mv",
+        description = {
+            "Give a child another key, change all references to it, and print the id of the commit.",
+            "The child keeps everything below it, and stays in its container. refs lists the references."
+        },
+        footer = {"", "Example: revtree mv /profiles/gold /profiles/premium --dry-run"})
+public final class MvCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "PATH", description = "A child of a container with keys.")
+    private String path = "";
+
+    @Parameters(index = "1", paramLabel = "NEW_PATH", description = "The path of the child with its new key.")
+    private String newPath = "";
+
+    @Override
+    Request prepare() {
+        return tree -> Write.Edits.of(new Edit.Move(path, newPath));
+    }
+}
