@@ -276,7 +276,7 @@ public final class TreeSchema {
                 .filter(types::isRealTime)
                 .map(FieldDescriptor::getFullName)
                 .collect(Collectors.toSet());
-        return new RuleCompiler.Source(files(), root.fullName(), nodeTypes, childFields, unstored);
+        return new RuleCompiler.Source(files(), root.fullName(), childFields, unstored);
     }
 
     /** Makes {@link #mergeKey} answer for a program whose messages have other names, before anyone else sees this schema. */

@@ -12,16 +12,10 @@ public interface RuleCompiler {
      *
      * @param files all files, each behind its imports, with the types that an Any can hold
      * @param root the type of the root
-     * @param nodeTypes the types of nodes
      * @param childFields the fields whose values are nodes of their own, where their message is a node
      * @param unstoredFields the REAL_TIME fields, which no stored message has
      */
-    record Source(
-            FileDescriptorSet files,
-            String root,
-            Set<String> nodeTypes,
-            Set<String> childFields,
-            Set<String> unstoredFields) {}
+    record Source(FileDescriptorSet files, String root, Set<String> childFields, Set<String> unstoredFields) {}
 
     /**
      * Compiles all rules that a tree of a schema can meet.

@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  * A rule in CEL that counts children. It is rewritten to read numbers, so its cost does not grow with them:
  *
  * <pre>
- * size(this.ports) &lt;= this.slots     becomes     this.size_3 &lt;= this.own.slots
+ * size(this.ports) &lt;= this.slots     becomes     int(this.ports) &lt;= this.own__.slots
  * </pre>
  *
- * The new {@code this} is a message with the node's own fields and with the size and presence of its child fields.
+ * The new {@code this} is a message with the node's own fields, and with a number for each child field. A zero is left
+ * unset, so {@code has(this.ports)} keeps its meaning.
  */
 final class CountingRule {
 
-    private static final String OWN = "own";
+    private static final String OWN = "own__";
 
     private final Descriptor counts;
     private final List<FieldDescriptor> counted;
@@ -41,14 +42,7 @@ final class CountingRule {
         DescriptorProto.Builder type = DescriptorProto.newBuilder().setName("Counts");
         add(type, OWN, Probe.messageField(node));
         for (FieldDescriptor field : counted) {
-            add(
-                    type,
-                    name("size", field),
-                    FieldDescriptorProto.newBuilder().setType(FieldDescriptorProto.Type.TYPE_INT64));
-            add(
-                    type,
-                    name("has", field),
-                    FieldDescriptorProto.newBuilder().setType(FieldDescriptorProto.Type.TYPE_BOOL));
+            add(type, field.getName(), FieldDescriptorProto.newBuilder().setType(FieldDescriptorProto.Type.TYPE_INT64));
         }
         counts = Probe.declare(type, List.of(node.getFile()));
         String message =
@@ -62,10 +56,6 @@ final class CountingRule {
 
     private static void add(DescriptorProto.Builder type, String name, FieldDescriptorProto.Builder field) {
         type.addField(field.setName(name).setNumber(type.getFieldCount() + 1));
-    }
-
-    private static String name(String function, FieldDescriptor field) {
-        return function + "_" + field.getNumber();
     }
 
     /**
@@ -84,12 +74,18 @@ final class CountingRule {
             }
             FieldDescriptor field = node.findFieldByName(use.field());
             if (field == null || !children.contains(field)) {
-                Expression.replace(use.self(), OWN);
-            } else if (use.function().equals("size") || use.function().equals("has")) {
-                Expression.replace(use.call(), name(use.function(), field));
+                expression.select(use, OWN);
+            } else if (use.function().equals("size") && field.isRepeated()) {
+                expression.dropSize(use);
+                counted.add(field);
+            } else if (use.function().equals("has")) {
                 counted.add(field);
             } else {
-                throw readsChildren(rule, field, "size(this.%1$s) and has(this.%1$s)".formatted(field.getName()));
+                throw readsChildren(
+                        rule,
+                        field,
+                        (field.isRepeated() ? "size(this." + field.getName() + ") and " : "") + "has(this."
+                                + field.getName() + ")");
             }
         }
         return counted.isEmpty() ? null : new CountingRule(rule, expression, node, counted, validator);
@@ -103,10 +99,11 @@ final class CountingRule {
     static CountingRule ofField(Rule rule, FieldDescriptor field, Supplier<Validator> validator) {
         Expression expression = new Expression(rule);
         for (Expression.Use use : expression.uses()) {
-            if (use.field() != null || !use.function().equals("size")) {
+            if (!field.isRepeated() || use.field() != null || !use.function().equals("size")) {
                 throw readsChildren(rule, field, field.isRepeated() ? "size(this)" : "required");
             }
-            Expression.replace(use.call(), name("size", field));
+            expression.select(use, field.getName());
+            expression.dropSize(use);
         }
         return new CountingRule(rule, expression, field.getContainingType(), Set.of(field), validator);
     }
@@ -127,12 +124,12 @@ final class CountingRule {
 
     List<Breach> judge(Subject node, Place place) {
         DynamicMessage.Builder value = DynamicMessage.newBuilder(counts);
-        int number = 1;
-        value.setField(counts.findFieldByNumber(number++), node.message());
-        for (FieldDescriptor field : counted) {
-            long count = node.count(field);
-            value.setField(counts.findFieldByNumber(number++), count);
-            value.setField(counts.findFieldByNumber(number++), count > 0);
+        value.setField(counts.findFieldByNumber(1), node.message());
+        for (int i = 0; i < counted.size(); i++) {
+            long count = node.count(counted.get(i));
+            if (count > 0) {
+                value.setField(counts.findFieldByNumber(i + 2), count);
+            }
         }
         return probe.judge(value.buildPartial(), place);
     }

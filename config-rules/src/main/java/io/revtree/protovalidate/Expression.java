@@ -5,26 +5,26 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import dev.cel.common.CelMutableAst;
+import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.CelCall;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
-import dev.cel.common.ast.CelMutableExpr;
-import dev.cel.common.ast.CelMutableExpr.CelMutableCall;
-import dev.cel.common.ast.CelMutableExpr.CelMutableSelect;
-import dev.cel.common.navigation.CelNavigableMutableExpr;
+import dev.cel.common.navigation.CelNavigableExpr;
 import dev.cel.parser.CelParser;
 import dev.cel.parser.CelParserFactory;
-import dev.cel.parser.CelUnparserFactory;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The syntax of a rule in CEL, to find what it reads and to replace parts of it. Macros stay calls, so that
- * {@code has(this.x)} can be found and printed again. Not thread-safe.
+ * {@code has(this.x)} is found as it is written. Not thread-safe.
  */
 final class Expression {
 
@@ -42,14 +42,22 @@ final class Expression {
      * @param function the name of the call that has the field, or else {@code this}, as its only operand; or empty
      * @param call that call; meaningless without a function
      */
-    record Use(CelMutableExpr self, @Nullable String field, String function, CelMutableExpr call) {}
+    record Use(CelExpr self, @Nullable String field, String function, CelExpr call) {}
 
-    private final CelMutableAst syntax;
+    /** The text that replaces the source from some position up to {@code end}. */
+    private record Edit(int end, String text) {}
+
+    private final String source;
+    private final CelAbstractSyntaxTree syntax;
+
+    /** The edits by their positions. They work on the text, because CEL's own printer does not escape strings. */
+    private final TreeMap<Integer, Edit> edits = new TreeMap<>();
 
     /** Parses an expression, and refuses a malformed regular expression in it. */
     Expression(Rule rule) {
+        source = rule.getExpression();
         try {
-            syntax = CelMutableAst.fromCelAst(PARSER.parse(rule.getExpression()).getAst());
+            syntax = PARSER.parse(source).getAst();
         } catch (CelValidationException e) {
             throw new Unenforceable(
                     "Failed to compile expression %s: %s; correct the rule".formatted(rule.getId(), Probe.oneLine(e)));
@@ -66,8 +74,8 @@ final class Expression {
         }
     }
 
-    private Stream<CelNavigableMutableExpr> nodes(Kind kind) {
-        return CelNavigableMutableExpr.fromExpr(syntax.expr()).allNodes().filter(node -> node.getKind() == kind);
+    private Stream<CelNavigableExpr> nodes(Kind kind) {
+        return CelNavigableExpr.fromExpr(syntax.getExpr()).allNodes().filter(node -> node.getKind() == kind);
     }
 
     /** Returns the literal texts that are the last argument of a function. */
@@ -86,9 +94,9 @@ final class Expression {
         return nodes(Kind.IDENT).filter(Expression::isThis).map(Expression::use).toList();
     }
 
-    private static Use use(CelNavigableMutableExpr self) {
-        Optional<CelNavigableMutableExpr> selection = self.parent().filter(parent -> parent.getKind() == Kind.SELECT);
-        CelMutableExpr around = selection.orElse(self).parent().orElse(self).expr();
+    private static Use use(CelNavigableExpr self) {
+        Optional<CelNavigableExpr> selection = self.parent().filter(parent -> parent.getKind() == Kind.SELECT);
+        CelExpr around = selection.orElse(self).parent().orElse(self).expr();
         boolean isOnlyOperand = around.getKind() == Kind.CALL
                 && around.call().args().size() + (around.call().target().isPresent() ? 1 : 0) == 1;
         return new Use(
@@ -99,17 +107,17 @@ final class Expression {
     }
 
     /** Returns whether a node is the value that the rule judges, and not a loop's variable of the same name. */
-    private static boolean isThis(CelNavigableMutableExpr node) {
+    private static boolean isThis(CelNavigableExpr node) {
         if (node.getKind() == Kind.IDENT && node.expr().ident().name().equals(".this")) {
             return true;
         }
         if (!isNamedThis(node.expr())) {
             return false;
         }
-        for (CelNavigableMutableExpr inner = node;
+        for (CelNavigableExpr inner = node;
                 inner.parent().isPresent();
                 inner = inner.parent().get()) {
-            CelMutableExpr outer = inner.parent().get().expr();
+            CelExpr outer = inner.parent().get().expr();
             if (outer.getKind() == Kind.CALL && declaresThis(outer.call(), inner.id())) {
                 return false;
             }
@@ -117,14 +125,14 @@ final class Expression {
         return true;
     }
 
-    private static boolean declaresThis(CelMutableCall call, long operand) {
+    private static boolean declaresThis(CelCall call, long operand) {
         return LOOPS.contains(call.function())
                 && call.target().filter(range -> range.id() != operand).isPresent()
                 && !call.args().isEmpty()
                 && isNamedThis(call.args().get(0));
     }
 
-    private static boolean isNamedThis(CelMutableExpr node) {
+    private static boolean isNamedThis(CelExpr node) {
         return node.getKind() == Kind.IDENT && node.ident().name().equals("this");
     }
 
@@ -150,11 +158,11 @@ final class Expression {
         return fields.stream().filter(field -> field.getName().equals(name));
     }
 
-    private static CelNavigableMutableExpr operandOf(CelNavigableMutableExpr selection) {
+    private static CelNavigableExpr operandOf(CelNavigableExpr selection) {
         return selection.children().findFirst().orElseThrow();
     }
 
-    private static @Nullable Descriptor typeOf(CelNavigableMutableExpr node, @Nullable Descriptor self) {
+    private static @Nullable Descriptor typeOf(CelNavigableExpr node, @Nullable Descriptor self) {
         if (node.getKind() != Kind.SELECT) {
             return isThis(node) ? self : null;
         }
@@ -165,13 +173,32 @@ final class Expression {
         return field == null || field.isRepeated() ? null : BareTypes.heldBy(field);
     }
 
-    /** Replaces a part of an expression by a field of {@code this}. */
-    static void replace(CelMutableExpr part, String field) {
-        part.setSelect(CelMutableSelect.create(CelMutableExpr.ofIdent(".this"), field));
+    /** Makes an occurrence of {@code this} select a field. */
+    void select(Use use, String field) {
+        int start = source.indexOf("this", positionOf(use.self));
+        edits.put(start, new Edit(start + "this".length(), "this." + field));
     }
 
-    /** Returns the expression with its replacements. */
+    /** Replaces the call of {@code size} around an occurrence of {@code this} by its operand. */
+    void dropSize(Use use) {
+        int name = source.lastIndexOf("size", positionOf(use.call));
+        if (use.call.call().target().isPresent()) {
+            edits.put(source.lastIndexOf('.', name), new Edit(source.indexOf(')', name) + 1, " "));
+        } else {
+            edits.put(name, new Edit(name + "size".length(), "int"));
+        }
+    }
+
+    /** Returns the position of a name, or of the opening parenthesis of a call. */
+    private int positionOf(CelExpr node) {
+        return source.offsetByCodePoints(
+                0, Objects.requireNonNull(syntax.getSource().getPositionsMap().get(node.id())));
+    }
+
+    /** Returns the expression with its edits. */
     String text() {
-        return CelUnparserFactory.newUnparser().unparse(syntax.toParsedAst());
+        StringBuilder text = new StringBuilder(source);
+        edits.descendingMap().forEach((start, edit) -> text.replace(start, edit.end, edit.text));
+        return text.toString();
     }
 }

@@ -1,0 +1,44 @@
+package io.revtree.protovalidate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.revtree.Schema;
+import io.revtree.protovalidate.samples.ParcelProtos.Parcel;
+import io.revtree.protovalidate.samples.PlantProtos.Plant;
+import io.revtree.spi.NodeRules;
+import io.revtree.spi.RuleCompiler;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The rules of single nodes, as the tree gets them. */
+class CompilationTest {
+
+    private static Map<String, NodeRules> compile(Message root, String... childFields) {
+        return new ProtovalidateCompiler()
+                .compile(new RuleCompiler.Source(
+                        Schema.of(root).files(),
+                        root.getDescriptorForType().getFullName(),
+                        Set.of(childFields),
+                        Set.of()));
+    }
+
+    @Test
+    void childrenAreCountedAndNeverListed() {
+        NodeRules plant = Objects.requireNonNull(
+                compile(Plant.getDefaultInstance(), "values.plant.Plant.racks", "values.plant.Plant.office")
+                        .get("values.plant.Plant"));
+
+        assertThat(plant.check(new byte[0], field -> field == Plant.RACKS_FIELD_NUMBER ? Long.MAX_VALUE : 1))
+                .map(breach -> breach.rule() + " " + breach.values())
+                .containsExactly("plant.capacity [racks, places]", "repeated.max_items [racks]");
+    }
+
+    @Test
+    void aTypeWithoutRulesIsNeverChecked() {
+        assertThat(compile(Parcel.getDefaultInstance(), "values.parcel.Parcel.labels"))
+                .containsOnlyKeys("values.parcel.Parcel");
+    }
+}
