@@ -31,6 +31,10 @@
       <artifactId>config-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-rules</artifactId>
+    </dependency>
+    <dependency>
       <!-- For its stores over stores; the tests are not run here. -->
       <groupId>io.revtree</groupId>
       <artifactId>config-persistence-tck</artifactId>

@@ -216,6 +216,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     LongHistory.goals(),
                     IndexedUpdates.goals(),
                     LeafDiffs.goals(),
+                    RuledCommits.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     WRITERS.stream(),

@@ -47,7 +47,14 @@ final class MarkedFields {
 
     /** Returns whether nodes of a type can have such values, perhaps only in an Any. */
     boolean canBeIn(NodeType type) {
-        return !names.isEmpty() && searched(type.descriptor()).stream().anyMatch(field -> isOwn(type, field));
+        if (!names.isEmpty()) {
+            for (FieldDescriptor field : searched(type.descriptor())) {
+                if (isOwn(type, field)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**
@@ -79,9 +86,28 @@ final class MarkedFields {
         return values;
     }
 
-    /** Returns whether a change leaves all values of the node as they are. */
+    /** Returns whether a change leaves all values of the node as they are; false in doubt. */
     boolean areKept(NodePair pair) {
-        return pair.keepsOwn() || in(pair.before()).equals(in(pair.after()));
+        Node before = pair.before();
+        Node after = pair.after();
+        if (before == null || after == null) {
+            return !canBeIn(pair.place().type());
+        }
+        if (names.isEmpty() || before.ownEquals(after)) {
+            return true;
+        }
+        for (FieldDescriptor field : searched(after.type().descriptor())) {
+            if (!isEqual(before.message(), after.message(), field)) {
+                return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && in(before).equals(in(after));
+            }
+        }
+        return true;
+    }
+
+    private static boolean isEqual(Message one, Message other, FieldDescriptor field) {
+        return one.getField(field).equals(other.getField(field))
+                && (!field.hasPresence() || one.hasField(field) == other.hasField(field));
     }
 
     private void addAll(Message message, FieldPath path, int anyDepth, List<Value> values) {

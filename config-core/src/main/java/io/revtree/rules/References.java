@@ -93,7 +93,7 @@ final class References {
     /** Checks the references in the later state of a node, unless they are those of the earlier one. */
     void check(NodePair pair, Tree tree, Consumer<Finding> out) {
         Node node = pair.after();
-        if (node == null || (pair.before() != null && fields.areKept(pair))) {
+        if (node == null || fields.areKept(pair)) {
             return;
         }
         for (MarkedFields.Value value : fields.in(node)) {

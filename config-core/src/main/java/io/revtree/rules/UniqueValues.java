@@ -41,7 +41,7 @@ final class UniqueValues {
                     .filter(ChildField::isContainer)
                     .forEach(container -> members.addAll(NodeWalk.typesFrom(container.type())));
         }
-        members.forEach(type -> alone.removeAll(fields.namesIn(type, true)));
+        members.forEach(type -> alone.removeAll(fields.namesIn(type, false)));
         return alone.stream()
                 .map(field -> field + ": unique holds among the children of a container, but no child of a container"
                         + " has this field; make its message such a child, or remove unique")
@@ -59,7 +59,7 @@ final class UniqueValues {
     /** Checks the values in the later state of a node, unless they are those of the earlier one. */
     void check(NodePair pair, TreeState state, Consumer<Finding> out) {
         Node node = pair.after();
-        if (node == null || (pair.before() != null && fields.areKept(pair))) {
+        if (node == null || fields.areKept(pair)) {
             return;
         }
         NodePlace member = pair.place().member();

@@ -174,7 +174,7 @@ final class ValueIndex {
 
         @Override
         public void accept(NodePair pair) {
-            if (pair.before() == null || !fields.areKept(pair)) {
+            if (!fields.areKept(pair)) {
                 each(pair.place(), pair.before(), entry -> entries = entries.without(entry));
                 each(pair.place(), pair.after(), entry -> entries = entries.put(entry, true, owner));
             }

@@ -3,6 +3,11 @@ package io.revtree.it.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
+import io.revtree.RuleViolationException;
+import io.revtree.Schema;
+import io.revtree.it.Together;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Server;
 import io.revtree.it.stand.Servers;
@@ -17,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -29,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TreeOnServersIT {
 
     private static final int CHILDREN = 100_000;
+    private static final int RACES = 6;
     private static final List<String> HOSTILE = List.of(
             "",
             " ",
@@ -127,6 +134,46 @@ class TreeOnServersIT {
             HOSTILE.forEach(key -> root.remove("/adapters/" + encoded(key)));
             assertThat(root.count("/adapters")).isZero();
             assertThat(root.at("hostile").count("/adapters")).isEqualTo(HOSTILE.size());
+        }
+    }
+
+    @Test
+    void ofANewReferenceAndTheRemovalOfItsTargetExactlyOneLands() {
+        String url = Stand.shared(topology).url(tree);
+        Schema schema = Schema.builder(Voltha.getDefaultInstance())
+                .refersTo("sample.Adapter.vendor", "/adapters")
+                .build();
+        try (KvStore store = KvStores.open(url);
+                ConfigRoot root = ConfigRoot.builder(store, schema).create(Voltha.getDefaultInstance());
+                KvStore otherStore = KvStores.open(url);
+                ConfigRoot other = ConfigRoot.load(otherStore)) {
+            for (int round = 0; round < RACES; round++) {
+                String target = key(round);
+                root.add("/adapters", adapter(target, 0));
+                other.refresh();
+                ConfigTransaction reference = root.begin();
+                reference.add(
+                        "/adapters",
+                        Adapter.newBuilder()
+                                .setId("to-" + target)
+                                .setVendor(target)
+                                .build());
+                ConfigTransaction removal = other.begin();
+                removal.remove("/adapters/" + target);
+                AtomicInteger refused = new AtomicInteger();
+
+                Together.forEach(List.of(reference, removal), edits -> {
+                    try {
+                        edits.commit();
+                    } catch (RuleViolationException e) {
+                        refused.incrementAndGet();
+                    }
+                });
+
+                ConfigSnapshot after = root.refresh();
+                assertThat(refused).hasValue(1);
+                assertThat(after.exists("/adapters/to-" + target)).isEqualTo(after.exists("/adapters/" + target));
+            }
         }
     }
 
