@@ -76,9 +76,7 @@ final class MarkedFields {
 
     /** Returns the values in the own fields of a node; none for null. */
     List<Value> in(@Nullable Node node) {
-        if (node == null
-                || names.isEmpty()
-                || searched(node.type().descriptor()).isEmpty()) {
+        if (node == null || !canBeIn(node.type())) {
             return List.of();
         }
         List<Value> values = new ArrayList<>(2);
