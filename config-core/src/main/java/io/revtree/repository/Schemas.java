@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * with an older schema never replaces a newer one, and programs whose schemas differ only in names do not keep
  * replacing each other's. A program that was opened by the stored schema brings none to its commits.
  *
- * <p>The owner's options, such as deep merges, stay as the head has them, unless the commit is an upgrade of the schema
+ * <p>The owner's options, such as deep merges and rules, stay as the head has them, unless the commit is an upgrade of the schema
  * or a merge. Thread-safe.
  */
 public final class Schemas {
@@ -186,7 +186,8 @@ public final class Schemas {
                     types.withMergedOptions(bases.stream().map(this::read).toList(), read(ours), read(theirs));
             String mineMisses = canBeMine ? mine.misses(read(theirs), read(base)) : null;
             String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
-            if ("".equals(theirsMisses) && (their.replaces(mine) || !"".equals(mineMisses))) {
+            boolean hasNewerRules = their.hasRules() && ours.equals(base);
+            if ("".equals(theirsMisses) && (their.replaces(mine) || hasNewerRules || !"".equals(mineMisses))) {
                 their.checkKeepsNumbersOf(mine);
                 return idOf(withOptions.apply(their.withAnyTypesOf(mine)), their, other);
             }

@@ -72,17 +72,12 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
      * @param known full names of messages
      */
     FileDescriptorSet lackedBy(Set<String> known, FileDescriptorSet all) {
-        Map<String, FileDescriptorProto> byFile = new TreeMap<>();
-        all.getFileList().forEach(file -> byFile.put(file.getName(), file));
-        Set<String> needed = new HashSet<>();
-        byName.forEach((name, type) -> {
-            if (!known.contains(name)) {
-                need(type.getFile().getName(), byFile, needed);
-            }
-        });
-        return FileDescriptorSet.newBuilder()
-                .addAllFile(needed.stream().map(byFile::get).toList())
-                .build();
+        return SchemaFiles.withImports(
+                byName.values().stream()
+                        .filter(type -> !known.contains(type.getFullName()))
+                        .map(type -> type.getFile().getName())
+                        .toList(),
+                all);
     }
 
     /** Returns all message types of a file, of what it imports, and of these files, by their full names. */

@@ -58,7 +58,7 @@ final class OptionChanges {
             UnknownFieldSet.Builder custom = plain.getUnknownFields().toBuilder();
             OWN_OPTIONS.forEach(custom::clearField);
             Arrays.stream(OwnerOption.values())
-                    .filter(option -> OwnerAnnotations.standsIn(option, plain))
+                    .filter(option -> option.standsIn(plain))
                     .forEach(option -> custom.clearField(option.number));
             return TextFormat.printer()
                     .emittingSingleLine(true)

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the options of one proto file as .proto text. A stored schema has custom options by number, without their
- * declarations. Revtree's annotations and the features of languages get their names back; any other option gets a
+ * declarations. Revtree's annotations, rules and the features of languages get their names back; any other option gets a
  * declaration by which it keeps its bytes.
  */
 final class OptionText {
@@ -44,8 +44,10 @@ final class OptionText {
     private final FileDescriptorSet all;
     private final Set<String> imports = new TreeSet<>();
     private final OptionDeclarations declarations;
+    private final RuleDeclarations rules;
 
-    OptionText(String fileName, FileDescriptorSet all, OptionDeclarations declarations) {
+    OptionText(String fileName, FileDescriptorSet all, OptionDeclarations declarations, RuleDeclarations rules) {
+        this.rules = rules;
         this.fileName = fileName;
         this.all = all;
         this.declarations = declarations;
@@ -143,12 +145,10 @@ final class OptionText {
             return;
         }
         for (OwnerOption option : OwnerOption.values()) {
-            String value =
-                    option.number == number && OwnerAnnotations.standsIn(option, options) ? option.decode(field) : null;
-            if (value != null) {
-                imports.add("revtree/rules.proto");
-                texts.add("(revtree.%s) = %s"
-                        .formatted(option.protoName(), option.form == OwnerOption.Form.BOOL ? value : quoted(value)));
+            String value = option.number == number && option.standsIn(options) ? option.decode(field) : null;
+            List<String> named = value == null ? List.of() : named(option, value);
+            if (!named.isEmpty()) {
+                texts.addAll(named);
                 return;
             }
         }
@@ -168,6 +168,20 @@ final class OptionText {
             String name = declarations.use(fileName, extendee, number, value[0], values.size() > 1);
             texts.add("(" + name + ") = " + value[1]);
         }
+    }
+
+    /** Returns one of the owner's options by its name; nothing if the schema lacks its declaration. */
+    private List<String> named(OwnerOption option, String value) {
+        if (!option.isValueRule()) {
+            imports.add("revtree/rules.proto");
+            String text =
+                    option.form == OwnerOption.Form.BOOL ? String.valueOf(value.equals(OwnerOption.ON)) : quoted(value);
+            return List.of("(%s) = %s".formatted(option.fullName, text));
+        }
+        RuleText writer = new RuleText(rules);
+        List<String> texts = writer.of(option, value);
+        writer.imports().stream().filter(name -> !name.equals(fileName)).forEach(imports::add);
+        return texts;
     }
 
     /** Returns one of Revtree's annotations; null for another option, or a form that the annotation does not have. */

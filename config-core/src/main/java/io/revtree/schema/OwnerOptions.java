@@ -2,11 +2,13 @@ package io.revtree.schema;
 
 import static io.revtree.schema.OwnerOption.OFF;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnerOptions {
 
-    /** An option on the message or field with a full name. */
+    /** An option on the declaration with a full name. */
     record Place(OwnerOption option, String name) {
 
         private static final Comparator<Place> ORDER =
@@ -34,7 +37,12 @@ public final class OwnerOptions {
 
         @Nullable
         GenericDescriptor in(SchemaTypes types) {
-            return option.target == OwnerOption.Target.MESSAGE ? types.byName().get(name) : types.field(name);
+            return switch (option.target) {
+                case MESSAGE -> types.byName().get(name);
+                case FIELD -> types.field(name);
+                case ONEOF -> types.oneof(name);
+                case EXTENSION -> types.rules().predefined(name);
+            };
         }
     }
 
@@ -45,6 +53,15 @@ public final class OwnerOptions {
 
     OwnerOptions(Map<Place, String> values) {
         this.values.putAll(values);
+    }
+
+    /** Returns how many fields, oneofs and messages in files have rules on values, whether or not rules are on. */
+    public static long countValueRules(FileDescriptorSet files) {
+        return OwnerAnnotations.read(files).valueRules().values.keySet().stream()
+                .filter(place -> place.option() != OwnerOption.PREDEFINED_RULE)
+                .map(Place::name)
+                .distinct()
+                .count();
     }
 
     /** Returns these options with deep merges on or off for the root message with a full name. */
@@ -78,16 +95,51 @@ public final class OwnerOptions {
 
     /** Returns these options with rules on if they have a reference or a unique field, and do not state the switch. */
     OwnerOptions withImpliedSwitch(String root) {
-        boolean isImplied = !values.containsKey(new Place(OwnerOption.RULES, root))
-                && (has(OwnerOption.REFERS_TO) || has(OwnerOption.UNIQUE));
-        return isImplied ? withRules(root, true) : this;
+        return !states(OwnerOption.RULES) && (has(OwnerOption.REFERS_TO) || has(OwnerOption.UNIQUE))
+                ? withRules(root, true)
+                : this;
     }
 
-    /** Returns these options without any rule, unless rules are on. */
-    OwnerOptions inForce() {
+    /**
+     * Returns these options as a schema keeps them: with rules on, in their canonical encoding; with rules off, without
+     * references and unique fields.
+     */
+    OwnerOptions normal(SchemaTypes types) {
         return has(OwnerOption.RULES)
-                ? this
-                : filter((place, value) -> !place.option().isRule());
+                ? canonical(types)
+                : filter((place, value) -> !place.option().impliesRules() || value.equals(OFF));
+    }
+
+    /** Returns these options with one encoding for equal rules on values. */
+    OwnerOptions canonical(SchemaTypes types) {
+        OwnerOptions canonical = new OwnerOptions(values);
+        canonical.values.replaceAll((place, value) -> types.rules().canonical(place.option(), value));
+        return canonical;
+    }
+
+    /** Returns the rules on values alone. */
+    OwnerOptions valueRules() {
+        return filter((place, value) -> place.option().isValueRule());
+    }
+
+    /** Returns these options without the rules on values. */
+    OwnerOptions withoutValueRules() {
+        return filter((place, value) -> !place.option().isValueRule());
+    }
+
+    /** Calls an action for each option that is set, with its value. */
+    void forEach(BiConsumer<OwnerOption, String> action) {
+        set().values.forEach((place, value) -> action.accept(place.option(), value));
+    }
+
+    /** Returns the declarations that have an option set. */
+    Stream<GenericDescriptor> places(SchemaTypes types) {
+        return set().values.keySet().stream().map(place -> place.in(types)).filter(Objects::nonNull);
+    }
+
+    /** Returns whether an option is set, or stated to be off, at any place. */
+    boolean states(OwnerOption option) {
+        return values.keySet().stream().anyMatch(place -> place.option() == option);
     }
 
     /** Returns whether an option is set at any place. */
@@ -162,6 +214,9 @@ public final class OwnerOptions {
     }
 
     private static @Nullable String problem(Place place, String value, SchemaTypes types) {
+        if (place.option().isValueRule()) {
+            return null; // The compiler of rules checks them.
+        }
         GenericDescriptor found = place.in(types);
         if (found == null) {
             return "its %s is declared, but no field of the schema's files has this name; write it as pkg.Message.field"
@@ -173,73 +228,117 @@ public final class OwnerOptions {
 
     /** Returns the set options in the names of another version of their types, as far as they fit it. */
     OwnerOptions carried(SchemaTypes from, SchemaTypes to) {
-        Map<Place, String> carried = new TreeMap<>(Place.ORDER);
-        set().eachWithCounterpart(from, to, (place, there) -> {
-            GenericDescriptor here = Objects.requireNonNull(place.in(from));
-            carried.put(
-                    new Place(place.option(), there.getFullName()),
-                    place.option().carried(get(place), here, there));
-        });
-        return new OwnerOptions(carried).set().fitting(to);
+        Map<Place, String> carried = new HashMap<>();
+        eachCarried(from, to, (place, there) -> carried.put(there.getKey(), there.getValue()));
+        return new OwnerOptions(carried);
     }
 
-    /** Returns the options on those messages and fields of their own types that an older version lacks. */
-    OwnerOptions newTo(SchemaTypes own, SchemaTypes older) {
-        OwnerOptions left = new OwnerOptions(values);
-        eachWithCounterpart(own, older, (place, there) -> left.values.remove(place));
-        return left;
+    /** Returns the rules that have no place in another version of their types, or do not fit it, for people. */
+    List<String> rulesLostIn(SchemaTypes from, SchemaTypes to) {
+        OwnerOptions lost = set().filter((place, value) -> place.option().impliesRules()
+                || (place.option().isValueRule() && place.option() != OwnerOption.PREDEFINED_RULE));
+        lost.eachCarried(from, to, (place, there) -> lost.values.remove(place));
+        return lost.values.keySet().stream()
+                .map(place -> place.option().label() + " of " + place.name())
+                .distinct()
+                .toList();
     }
 
-    private void eachWithCounterpart(SchemaTypes own, SchemaTypes other, BiConsumer<Place, GenericDescriptor> action) {
+    private void eachCarried(SchemaTypes from, SchemaTypes to, BiConsumer<Place, Map.Entry<Place, String>> action) {
         if (values.isEmpty()) {
             return;
         }
-        UnaryOperator<@Nullable GenericDescriptor> counterparts = own.counterpartsIn(other);
-        for (Place place : values.keySet()) {
-            GenericDescriptor there = counterparts.apply(place.in(own));
-            if (there != null) {
-                action.accept(place, there);
+        UnaryOperator<@Nullable GenericDescriptor> counterparts = from.counterpartsIn(to);
+        set().values.forEach((place, value) -> {
+            GenericDescriptor here = place.in(from);
+            GenericDescriptor there = counterparts.apply(here);
+            if (here != null && there != null) {
+                Place moved = new Place(place.option(), there.getFullName());
+                String carried = place.option().carried(value, here, from, counterparts);
+                if (!carried.equals(OFF) && problem(moved, carried, to) == null) {
+                    action.accept(place, Map.entry(moved, carried));
+                }
             }
+        });
+    }
+
+    /** Returns the options on those declarations of their own types that an older version lacks. */
+    OwnerOptions newTo(SchemaTypes own, SchemaTypes older) {
+        if (values.isEmpty()) {
+            return this;
         }
+        UnaryOperator<@Nullable GenericDescriptor> counterparts = own.counterpartsIn(older);
+        return filter((place, value) -> counterparts.apply(place.in(own)) == null);
+    }
+
+    /** Returns these options without those at the places of others. */
+    OwnerOptions without(OwnerOptions others) {
+        return filter((place, value) -> !others.values.containsKey(place));
     }
 
     /**
      * Takes each value from the side that changed it. All options are in the names of the same types.
      *
      * @param bases the options of the merge bases; where they differ, both sides count as changed
+     * @param ourTypes the types that declare our rules, for the message
      * @throws SchemaMismatchException if the sides changed a value differently, with a list of all
      */
-    static OwnerOptions merge(List<OwnerOptions> bases, OwnerOptions ours, OwnerOptions theirs) {
-        Map<Place, String> merged = new TreeMap<>(Place.ORDER);
+    static OwnerOptions merge(
+            List<OwnerOptions> bases,
+            OwnerOptions ours,
+            OwnerOptions theirs,
+            SchemaTypes ourTypes,
+            SchemaTypes theirTypes) {
+        Map<Place, String> values = new HashMap<>();
         List<String> conflicts = new ArrayList<>();
         for (Place place : ours.overlaidBy(theirs).values.keySet()) {
             Set<String> base = bases.stream().map(each -> each.get(place)).collect(Collectors.toSet());
             String mine = ours.get(place);
             String their = theirs.get(place);
             if (mine.equals(their) || base.equals(Set.of(their))) {
-                merged.put(place, mine);
+                values.put(place, mine);
             } else if (base.equals(Set.of(mine))) {
-                merged.put(place, their);
+                values.put(place, their);
             } else {
                 OwnerOption option = place.option();
                 conflicts.add("%s of %s (ours %s, theirs %s)"
-                        .formatted(option.protoName(), place.name(), option.shown(mine), option.shown(their)));
+                        .formatted(
+                                option.label(),
+                                place.name(),
+                                option.shown(mine, ourTypes),
+                                option.shown(their, theirTypes)));
             }
+        }
+        OwnerOptions merged = new OwnerOptions(values);
+        if (conflicts.isEmpty() && !merged.has(OwnerOption.RULES)) {
+            merged.set().values.keySet().stream()
+                    .filter(place -> place.option().impliesRules())
+                    .forEach(place ->
+                            conflicts.add("the rules (one has switched them off, the other has declared %s of %s)"
+                                    .formatted(place.option().label(), place.name())));
         }
         if (!conflicts.isEmpty()) {
             throw new SchemaMismatchException("both sides have changed " + SchemaProblems.firstOf(conflicts)
                     + "; give one branch the value of the other first, with revtree schema");
         }
-        return new OwnerOptions(merged);
+        return merged;
     }
 
-    /** Returns a line for each value that newer options change. Both are in the names of the given types. */
-    List<String> changesTo(OwnerOptions newer, SchemaTypes types) {
-        return overlaidBy(newer).values.keySet().stream()
-                .filter(place -> !get(place).equals(newer.get(place)))
-                .map(place ->
-                        place.option().change(Objects.requireNonNull(place.in(types)), get(place), newer.get(place)))
-                .toList();
+    /** Returns a line for each value that the options of a newer version of the types change. */
+    List<String> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
+        OwnerOptions before = canonical(types).carried(types, newerTypes);
+        OwnerOptions after = newer.canonical(newerTypes);
+        List<String> lines = new ArrayList<>();
+        for (Place place : before.overlaidBy(after).values.keySet()) {
+            OwnerOption option = place.option();
+            if (!before.get(place).equals(after.get(place))) {
+                lines.add(option.change(
+                        Objects.requireNonNull(place.in(newerTypes)),
+                        option.shown(before.get(place), types),
+                        option.shown(after.get(place), newerTypes)));
+            }
+        }
+        return lines;
     }
 
     @Override

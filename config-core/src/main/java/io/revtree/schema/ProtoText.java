@@ -51,11 +51,12 @@ final class ProtoText {
      *
      * @param all the files of the schema, and those that declare the features that they set
      */
-    ProtoText(FileDescriptorProto file, FileDescriptorSet all, OptionDeclarations declarations) {
+    ProtoText(
+            FileDescriptorProto file, FileDescriptorSet all, OptionDeclarations declarations, RuleDeclarations rules) {
         this.file = file;
         this.isProto3 = file.getSyntax().equals("proto3");
         this.hasEdition = file.getSyntax().equals("editions");
-        this.options = new OptionText(file.getName(), all, declarations);
+        this.options = new OptionText(file.getName(), all, declarations, rules);
         this.declarations = declarations;
         file.getMessageTypeList().forEach(this::addInner);
         for (FileDescriptorProto each : all.getFileList()) {
@@ -104,7 +105,7 @@ final class ProtoText {
         return head + (imports.isEmpty() ? "" : "\n" + imports) + (body.isEmpty() ? "" : "\n" + body);
     }
 
-    /** Returns the files of Revtree's annotations that the {@link #text} needs. */
+    /** Returns the files of annotations that the {@link #text} needs. */
     Set<String> annotationFiles() {
         return options.imports();
     }

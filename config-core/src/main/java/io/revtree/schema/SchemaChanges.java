@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,12 +68,15 @@ final class SchemaChanges {
      * Returns the changes from a base to one side that another side has not made too. Added fields count by name and
      * number. Files and types for an Any do not count, since a merge keeps those of both sides. Nor do the
      * owner's options, which it takes one by one.
+     *
+     * @param options returns the lines for those of the owner's options that count nevertheless, by the side
      */
-    static List<String> missed(TreeSchema base, TreeSchema side, TreeSchema other) {
-        Set<String> made = between(base, other, List.of()).stream()
+    static List<String> missed(
+            TreeSchema base, TreeSchema side, TreeSchema other, Function<TreeSchema, List<String>> options) {
+        Set<String> made = between(base, other, options.apply(other)).stream()
                 .map(SchemaChanges::essence)
                 .collect(Collectors.toSet());
-        return between(base, side, List.of()).stream()
+        return between(base, side, options.apply(side)).stream()
                 .filter(line -> !line.matches("(?s)(. file|[+-] message) .*") && !made.contains(essence(line)))
                 .toList();
     }

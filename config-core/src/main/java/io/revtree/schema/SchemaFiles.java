@@ -7,7 +7,10 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.InvalidSchemaException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,6 +50,27 @@ final class SchemaFiles {
         if (into.put(file.getName(), file.toProto()) == null) {
             file.getDependencies().forEach(dependency -> collect(dependency, into));
         }
+    }
+
+    /** Returns files by their names, in their order. */
+    static Map<String, FileDescriptorProto> byName(FileDescriptorSet files) {
+        Map<String, FileDescriptorProto> byName = new LinkedHashMap<>();
+        files.getFileList().forEach(file -> byName.put(file.getName(), file));
+        return byName;
+    }
+
+    /** Returns the named files with all that they import, as far as a set has them. Each comes after its imports. */
+    static FileDescriptorSet withImports(Collection<String> names, FileDescriptorSet all) {
+        Map<String, FileDescriptorProto> files = byName(all);
+        Map<String, FileDescriptorProto> needed = new HashMap<>();
+        Deque<String> open = new ArrayDeque<>(names);
+        while (!open.isEmpty()) {
+            FileDescriptorProto file = files.get(open.remove());
+            if (file != null && needed.put(file.getName(), file) == null) {
+                open.addAll(file.getDependencyList());
+            }
+        }
+        return inOrder(needed);
     }
 
     /** Sorts files by name, but each after its imports. */
@@ -131,8 +155,7 @@ final class SchemaFiles {
      * @throws InvalidSchemaException if the message or imported files are missing
      */
     static Descriptor link(FileDescriptorSet files, String root) {
-        Map<String, FileDescriptorProto> protos = new LinkedHashMap<>();
-        files.getFileList().forEach(file -> protos.put(file.getName(), file));
+        Map<String, FileDescriptorProto> protos = byName(files);
         List<String> problems = new ArrayList<>();
         protos.values()
                 .forEach(file -> file.getDependencyList().stream()

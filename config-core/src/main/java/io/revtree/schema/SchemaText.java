@@ -34,6 +34,7 @@ public final class SchemaText {
     private final List<String> stored;
     private final Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
     private final FileDescriptorSet visible;
+    private final RuleDeclarations rules;
 
     /**
      * Creates the text of a schema.
@@ -42,7 +43,8 @@ public final class SchemaText {
      * @param known further files, which declare features of languages
      */
     public SchemaText(FileDescriptorSet schema, FileDescriptorSet known) {
-        schema.getFileList().forEach(file -> files.put(file.getName(), file));
+        schema.getFileList().forEach(file -> files.put(file.getName(), RuleDeclarations.restored(file)));
+        rules = new RuleDeclarations(schema);
         stored = List.copyOf(files.keySet());
         ANNOTATION_FILES.forEach(own -> files.merge(own.getName(), own, SchemaText::withDeclarations));
         visible = schema.toBuilder().mergeFrom(known).build();
@@ -65,7 +67,7 @@ public final class SchemaText {
         Set<String> names = new LinkedHashSet<>(stored);
         OptionDeclarations scratch = new OptionDeclarations(files, List.of());
         for (String name : stored) {
-            ProtoText writer = new ProtoText(file(name), visible, scratch);
+            ProtoText writer = new ProtoText(file(name), visible, scratch, rules);
             writer.text();
             names.addAll(writer.annotationFiles());
         }
@@ -80,11 +82,12 @@ public final class SchemaText {
      */
     public Map<String, String> of(Collection<String> names) {
         OptionDeclarations declarations = new OptionDeclarations(files, names);
-        names.forEach(name -> new ProtoText(file(name), visible, declarations).text()); // finds the users of options
+        names.forEach(
+                name -> new ProtoText(file(name), visible, declarations, rules).text()); // finds the users of options
         Map<String, String> texts = new LinkedHashMap<>();
         files.forEach((name, file) -> {
             if (names.contains(name)) {
-                texts.put(name, new ProtoText(file, visible, declarations).text());
+                texts.put(name, new ProtoText(file, visible, declarations, rules).text());
             }
         });
         return texts;

@@ -5,12 +5,16 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.wire.FieldRole;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param root the type of the root
  * @param byName the types by their full names
  * @param annotated the types that the root's file has or imports, with the declarations made in code
+ * @param rules the declarations of the rules on values
  */
-record SchemaTypes(Descriptor root, Map<String, Descriptor> byName, Map<String, DescriptorProto> annotated) {
+record SchemaTypes(
+        Descriptor root,
+        Map<String, Descriptor> byName,
+        Map<String, DescriptorProto> annotated,
+        RuleDeclarations rules) {
 
     /** Returns the field with a full name; null if there is none. */
     @Nullable
@@ -29,6 +38,36 @@ record SchemaTypes(Descriptor root, Map<String, Descriptor> byName, Map<String, 
         int dot = name.lastIndexOf('.');
         Descriptor owner = dot < 0 ? null : byName.get(name.substring(0, dot));
         return owner == null ? null : owner.findFieldByName(name.substring(dot + 1));
+    }
+
+    /** Returns the oneof with a full name; null if there is none. */
+    @Nullable
+    OneofDescriptor oneof(String name) {
+        Descriptor owner = byName.get(name.substring(0, name.lastIndexOf('.')));
+        return owner == null
+                ? null
+                : owner.getOneofs().stream()
+                        .filter(oneof -> oneof.getFullName().equals(name))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Returns the fields of all types of nodes whose values are nodes too. */
+    List<FieldDescriptor> childFields() {
+        List<FieldDescriptor> found = new ArrayList<>();
+        Set<Descriptor> seen = new HashSet<>(Set.of(root));
+        Deque<Descriptor> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            for (FieldDescriptor field : open.remove().getFields()) {
+                if (isChild(field)) {
+                    found.add(field);
+                    if (seen.add(field.getMessageType())) {
+                        open.add(field.getMessageType());
+                    }
+                }
+            }
+        }
+        return found;
     }
 
     boolean isKeyedChild(FieldDescriptor field) {
@@ -54,8 +93,8 @@ record SchemaTypes(Descriptor root, Map<String, Descriptor> byName, Map<String, 
     }
 
     /**
-     * Returns a function from a message or field of these types to the same one in another version, or to null if that
-     * lacks it. Fields are matched by number. Messages are matched by name, or else by the fields that hold them.
+     * Returns a function from a declaration of these types to the same one in another version, or to null if that
+     * lacks it. Fields and predefined rules are matched by number, and oneofs by their members. Messages are matched by name, or else by the fields that hold them.
      */
     UnaryOperator<@Nullable GenericDescriptor> counterpartsIn(SchemaTypes other) {
         Map<String, Descriptor> same = new HashMap<>(other.byName);
@@ -73,9 +112,20 @@ record SchemaTypes(Descriptor root, Map<String, Descriptor> byName, Map<String, 
                 }
             }
         }
-        return place -> place instanceof FieldDescriptor field
-                ? counterpart(field, same)
-                : place == null ? null : same.get(place.getFullName());
+        return place -> {
+            if (place instanceof FieldDescriptor field) {
+                return field.isExtension() ? other.rules.counterpart(field) : counterpart(field, same);
+            }
+            if (place instanceof OneofDescriptor oneof) {
+                return oneof.getFields().stream()
+                        .map(member -> counterpart(member, same))
+                        .filter(member -> member != null && member.getRealContainingOneof() != null)
+                        .findFirst()
+                        .map(FieldDescriptor::getRealContainingOneof)
+                        .orElse(null);
+            }
+            return place == null ? null : same.get(place.getFullName());
+        };
     }
 
     private static @Nullable FieldDescriptor counterpart(FieldDescriptor field, Map<String, Descriptor> same) {

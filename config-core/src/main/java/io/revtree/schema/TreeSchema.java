@@ -16,12 +16,9 @@ import io.revtree.wire.DeepTypes;
 import io.revtree.wire.FieldRole;
 import io.revtree.wire.MessageShape;
 import io.revtree.wire.Shapes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +28,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -92,10 +88,14 @@ public final class TreeSchema {
             AnyTypes anyTypes,
             BiFunction<OwnerOptions, SchemaTypes, OwnerOptions> options) {
         SchemaTypes types = new SchemaTypes(
-                root.descriptor(), anyTypes.with(root.descriptor().getFile()), SchemaFiles.messages(imported));
+                root.descriptor(),
+                anyTypes.with(root.descriptor().getFile()),
+                SchemaFiles.messages(imported),
+                new RuleDeclarations(
+                        imported.toBuilder().mergeFrom(anyTypes.files()).build()));
         OwnerOptions annotated = OwnerAnnotations.read(imported, anyTypes.files());
-        OwnerOptions wanted = options.apply(annotated, types).inForce();
-        if (wanted.set().equals(annotated)) {
+        OwnerOptions wanted = options.apply(annotated, types).normal(types);
+        if (!wanted.has(OwnerOption.RULES) && wanted.set().equals(annotated)) {
             return new TreeSchema(root, imported, anyTypes, types, wanted);
         }
         AnyTypes further = new AnyTypes(OwnerAnnotations.write(anyTypes.files(), wanted), anyTypes.byName());
@@ -126,13 +126,14 @@ public final class TreeSchema {
      * @param further files whose messages an Any can hold, with their imports
      */
     public static TreeSchema compile(Message prototype, Declarations declarations, FileDescriptorSet further) {
+        String root = prototype.getDescriptorForType().getFullName();
         return compile(
                 prototype,
                 declarations,
                 further,
                 (annotated, types) -> annotated
-                        .overlaidBy(declarations.options())
-                        .withImpliedSwitch(types.root().getFullName()));
+                        .overlaidBy(declarations.options().withImpliedSwitch(root))
+                        .withImpliedSwitch(root));
     }
 
     /** @param options makes the options of the schema from those that the files state */
@@ -261,15 +262,9 @@ public final class TreeSchema {
     public RuleCompiler.Source ruleSource() {
         Set<String> nodeTypes = new TreeSet<>(Set.of(root.fullName()));
         Set<String> childFields = new TreeSet<>();
-        Deque<NodeType> open = new ArrayDeque<>(List.of(root));
-        while (!open.isEmpty()) {
-            NodeType type = open.remove();
-            for (ChildField child : type.children()) {
-                childFields.add(type.fullName() + "." + child.name());
-                if (nodeTypes.add(child.type().fullName())) {
-                    open.add(child.type());
-                }
-            }
+        for (FieldDescriptor child : types.childFields()) {
+            childFields.add(child.getFullName());
+            nodeTypes.add(child.getMessageType().getFullName());
         }
         Set<String> unstored = types.byName().values().stream()
                 .flatMap(type -> type.getFields().stream())
@@ -379,13 +374,28 @@ public final class TreeSchema {
     /** Returns what a newer version adds, renames and removes in a tree with this schema, one line each. */
     public List<String> changesTo(TreeSchema newer) {
         TreeSchema upgraded = newer.upgrading(this);
-        OwnerOptions before = options.carried(types, upgraded.types);
-        return SchemaChanges.between(this, upgraded, before.changesTo(upgraded.options, upgraded.types));
+        if (!hasRules && !upgraded.hasRules) {
+            List<String> lines = new ArrayList<>(
+                    options.withoutValueRules().changesTo(upgraded.options.withoutValueRules(), types, upgraded.types));
+            lines.addAll(idleRuleChangesTo(upgraded));
+            return SchemaChanges.between(this, upgraded, lines);
+        }
+        List<String> lines = new ArrayList<>(options.changesTo(upgraded.options, types, upgraded.types));
+        options.rulesLostIn(types, upgraded.types).forEach(rule -> lines.add("- " + rule));
+        return SchemaChanges.between(this, upgraded, lines);
+    }
+
+    /** Returns the lines for rules that are off, at the declarations that both versions have. */
+    private List<String> idleRuleChangesTo(TreeSchema newer) {
+        OwnerOptions rules = newer.options.valueRules();
+        return options.valueRules().changesTo(rules.without(rules.newTo(newer.types, types)), types, newer.types);
     }
 
     /** Returns the first changes from a base to another schema that this one has not made too; empty for none. */
     public String misses(TreeSchema other, TreeSchema base) {
-        return SchemaProblems.firstOf(SchemaChanges.missed(base, other, this));
+        boolean mergesRules = hasRules || other.hasRules || base.hasRules;
+        return SchemaProblems.firstOf(SchemaChanges.missed(
+                base, other, this, side -> mergesRules ? List.of() : base.idleRuleChangesTo(side)));
     }
 
     /** Returns all message types by their full names. */
@@ -400,57 +410,134 @@ public final class TreeSchema {
 
     /**
      * Returns the schema that an explicit change from an older one to this one stores. It keeps the older one's types for
-     * an Any, and the owner's options that this one does not state.
+     * an Any, and Revtree's options that this one does not state. The rules on values are those of this one, unless it
+     * knows nothing of rules.
      */
     public TreeSchema upgrading(TreeSchema older) {
-        TreeSchema both = withAnyTypesOf(older);
-        return both.with(older.options.carried(older.types, both.types).overlaidBy(both.options));
+        boolean keepsRules = older.hasRules
+                && !options.states(OwnerOption.RULES)
+                && !types.rules().isPresent();
+        TreeSchema both = keepsRules ? withAnyTypesOf(older).withRuledTypesOf(older) : withAnyTypesOf(older);
+        return both.with(older.optionsFor(both, keepsRules).overlaidBy(both.options))
+                .withRuleDeclarationsOf(older);
     }
 
     /**
-     * Returns this schema with the owner's options as a stored one has them. Only fields that the stored one lacks keep
-     * their own.
+     * Returns this schema with the owner's options as a stored one has them. Only declarations that the stored one lacks
+     * keep their own.
+     *
+     * @throws SchemaMismatchException if a stored rule has no place in this schema
      */
     public TreeSchema withOptionsOf(TreeSchema stored) {
-        return stored == this
-                ? this
-                : with(options.newTo(types, stored.types).overlaidBy(stored.options.carried(stored.types, types)));
+        if (stored == this) {
+            return this;
+        }
+        TreeSchema both = withRuledTypesOf(stored);
+        refuseLoss(stored.rulesLostIn(both));
+        return both.with(both.optionsNewTo(List.of(stored), stored.hasRules)
+                        .overlaidBy(stored.optionsFor(both, stored.hasRules)))
+                .withRuleDeclarationsOf(stored);
     }
 
     /**
-     * Returns this schema with each of the owner's options from the side of a merge that changed it. Only fields that
-     * both sides lack keep their own.
+     * Returns this schema with each of the owner's options from the side of a merge that changed it. Only declarations
+     * that both sides lack keep their own.
      *
-     * @throws SchemaMismatchException if both sides changed an option differently
+     * @throws SchemaMismatchException if both sides changed an option differently, or a new rule has no place here
      */
     public TreeSchema withMergedOptions(List<TreeSchema> bases, TreeSchema ours, TreeSchema theirs) {
-        Function<TreeSchema, OwnerOptions> carried = side -> side.options.carried(side.types, types);
-        OwnerOptions merged =
-                OwnerOptions.merge(bases.stream().map(carried).toList(), carried.apply(ours), carried.apply(theirs));
-        return with(options.newTo(types, ours.types).newTo(types, theirs.types).overlaidBy(merged));
+        boolean mergesRules = ours.hasRules || theirs.hasRules || bases.stream().anyMatch(TreeSchema::hasRules);
+        TreeSchema all = withRuledTypesOf(ours).withRuledTypesOf(theirs);
+        List<String> lost = new ArrayList<>(ours.rulesLostIn(all));
+        lost.addAll(theirs.rulesLostIn(all));
+        bases.forEach(base -> lost.removeAll(Set.copyOf(base.rulesLostIn(all))));
+        refuseLoss(lost);
+        OwnerOptions merged = OwnerOptions.merge(
+                bases.stream().map(base -> base.optionsFor(all, mergesRules)).toList(),
+                ours.optionsFor(all, mergesRules),
+                theirs.optionsFor(all, mergesRules),
+                ours.types,
+                theirs.types);
+        return all.with(all.optionsNewTo(List.of(ours, theirs), mergesRules).overlaidBy(merged))
+                .withRuleDeclarationsOf(ours)
+                .withRuleDeclarationsOf(theirs);
+    }
+
+    /** Returns the set options in the names of another version, with or without the rules on values. */
+    private OwnerOptions optionsFor(TreeSchema version, boolean withValueRules) {
+        return (withValueRules ? options.canonical(types) : options.withoutValueRules()).carried(types, version.types);
+    }
+
+    /** Returns the options of the declarations that all others lack, and all rules on values unless these move apart. */
+    private OwnerOptions optionsNewTo(List<TreeSchema> others, boolean movesValueRules) {
+        OwnerOptions left = movesValueRules ? options : options.withoutValueRules();
+        for (TreeSchema other : others) {
+            left = left.newTo(types, other.types);
+        }
+        return movesValueRules ? left : left.overlaidBy(options.valueRules());
+    }
+
+    private List<String> rulesLostIn(TreeSchema version) {
+        return hasRules ? options.rulesLostIn(types, version.types) : List.of();
+    }
+
+    private static void refuseLoss(List<String> rules) {
+        if (!rules.isEmpty()) {
+            throw new SchemaMismatchException("the tree would lose the " + SchemaProblems.firstOf(rules)
+                    + ", for which the newer schema has no place; add what it lacks, or change the rules first, with"
+                    + " revtree schema");
+        }
     }
 
     /** Returns this schema with other options; this one if the same are set. */
     private TreeSchema with(OwnerOptions wanted) {
-        return wanted.inForce().set().equals(options.set())
+        return wanted.normal(types).set().equals(options.set())
                 ? this
                 : of(root, imported, anyTypes, (annotated, same) -> wanted);
     }
 
     /** Returns this schema with the types for an Any that only the other one has; this one if there are none. */
     public TreeSchema withAnyTypesOf(TreeSchema other) {
+        TreeSchema both = withFurther(
+                other.anyTypes.lackedBy(SchemaFiles.messages(files()).keySet(), other.files()));
+        return both == this ? this : both.withRuleDeclarationsOf(other);
+    }
+
+    /** Returns this schema with those declarations of another one that its rules need and its files lack. */
+    private TreeSchema withRuleDeclarationsOf(TreeSchema other) {
+        return hasRules ? withFurther(other.types.rules().lackedBy(types.rules(), options.valueRules())) : this;
+    }
+
+    /** Returns this schema with the types of another one with rules, where it lacks them or has older versions. */
+    private TreeSchema withRuledTypesOf(TreeSchema other) {
         FileDescriptorSet files = files();
-        FileDescriptorSet lacked =
-                other.anyTypes.lackedBy(SchemaFiles.messages(files).keySet(), other.files());
+        FileDescriptorSet all =
+                other.hasRules ? RuledTypes.add(files, types, other.files(), other.types, other.options) : files;
+        if (all.equals(files)) {
+            return this;
+        }
+        try {
+            return compile(
+                    DynamicMessage.getDefaultInstance(find(all, root.fullName())),
+                    Declarations.NONE,
+                    all,
+                    (annotated, both) -> annotated.overlaidBy(options).fitting(both));
+        } catch (InvalidSchemaException e) {
+            return this; // The files do not fit together. The caller refuses if that costs a rule.
+        }
+    }
+
+    /** Returns this schema with further files, given with their imports; this one if there are none. */
+    private TreeSchema withFurther(FileDescriptorSet lacked) {
         if (lacked.getFileCount() == 0) {
             return this;
         }
+        FileDescriptorSet files = files();
         // If a file has another name here, the types import it under this name.
         for (FileDescriptorSet further : List.of(SchemaFiles.withoutCopies(lacked, files), lacked)) {
             try {
-                Map<String, FileDescriptorProto> all = new LinkedHashMap<>();
-                further.getFileList().forEach(file -> all.put(file.getName(), file));
-                files.getFileList().forEach(file -> all.put(file.getName(), file));
+                Map<String, FileDescriptorProto> all = SchemaFiles.byName(further);
+                all.putAll(SchemaFiles.byName(files));
                 FileDescriptorSet given =
                         FileDescriptorSet.newBuilder().addAllFile(all.values()).build();
                 return of(
