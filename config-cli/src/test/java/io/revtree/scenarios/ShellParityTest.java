@@ -77,6 +77,13 @@ class ShellParityTest {
             "--deep-merge",
             "--no-deep-merge",
             "--merge-key",
+            "--rules",
+            "--no-rules",
+            "--refers-to",
+            "--unique",
+            "--no-unique",
+            "--keep-violations",
+            "--ignore-rules",
             "--dry-run",
             "--expect");
 

@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  revtree init --schema network.proto --root access.Network",
             "  revtree init --include protos --schema protos/a/b.proto --root a.Root --child a.Root.items=id",
-            "  revtree init --schema gateway.proto --root a.Gateway --deep-merge --merge-key a.Host.routes=name"
+            "  revtree init --schema gateway.proto --root a.Gateway --deep-merge --merge-key a.Host.routes=name",
+            "  revtree init --schema lab.proto --root a.Lab --rules --refers-to a.Port.profile=/profiles"
         })
 public final class InitCommand extends StoreCommand {
 
@@ -88,6 +89,9 @@ public final class InitCommand extends StoreCommand {
     private MergeOptions merging = new MergeOptions();
 
     @Mixin
+    private RuleOptions rules = new RuleOptions();
+
+    @Mixin
     private Author author = new Author();
 
     @Override
@@ -97,12 +101,14 @@ public final class InitCommand extends StoreCommand {
         }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         merging.check();
+        rules.check();
         String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
         FileDescriptorSet set = new SchemaFiles(protoc).read(files, includes);
         Schema.Builder builder = Schema.builder(set, root).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
+        rules.addTo(builder);
         Schema schema = builder.build();
         declared.forEach(child -> child.checkEffect(schema));
         try (KvStore store = KvStores.open(url);
@@ -115,6 +121,7 @@ public final class InitCommand extends StoreCommand {
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             CommitId first = tree.head().commit().id();
             merging.noteIdleKeys(schema.isDeepMerge(), this::note);
+            rules.noteIdleRules(schema, this::note);
             landed("the tree was created with commit " + first);
             out.line(first.toString());
         }

@@ -2,7 +2,6 @@ package io.revtree.cli.admin;
 
 import io.revtree.Schema;
 import io.revtree.cli.terminal.UsageFault;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -56,17 +55,6 @@ final class MergeOptions {
     }
 
     private Map<String, String> keysByList() {
-        Map<String, String> byList = new LinkedHashMap<>();
-        for (String argument : keys) {
-            String[] parts = argument.split("=", 2);
-            if (parts.length < 2 || parts[0].lastIndexOf('.') < 1) {
-                throw new UsageFault("--merge-key " + argument + " does not have the form pkg.Message.field=key");
-            }
-            String other = byList.put(parts[0], parts[1]);
-            if (other != null && !other.equals(parts[1])) {
-                throw new UsageFault("--merge-key " + parts[0] + " is given with two keys; give it once");
-            }
-        }
-        return byList;
+        return FieldArguments.parse("--merge-key", "key", keys);
     }
 }

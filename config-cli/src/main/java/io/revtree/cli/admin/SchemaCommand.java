@@ -5,17 +5,21 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.ChangeId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
-import io.revtree.ConfigBranch;
+import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
 import io.revtree.PreparedCommit;
+import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.IgnoreRulesOption;
+import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFiles;
@@ -35,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,7 +60,8 @@ import picocli.CommandLine.Parameters;
             "  revtree schema --dir protos --with-service",
             "  revtree schema --schema network.proto --dry-run",
             "  revtree schema --schema network.proto -m 'add the serial number'",
-            "  revtree schema --deep-merge --merge-key a.Host.routes=name"
+            "  revtree schema --deep-merge --merge-key a.Host.routes=name",
+            "  revtree schema --rules --unique a.Port.address --dry-run"
         })
 public final class SchemaCommand extends ServiceCommand {
 
@@ -121,6 +127,15 @@ public final class SchemaCommand extends ServiceCommand {
     private MergeOptions merging = new MergeOptions();
 
     @Mixin
+    private RuleOptions rules = new RuleOptions();
+
+    @Mixin
+    private KeepViolationsOption keepViolations = new KeepViolationsOption();
+
+    @Mixin
+    private IgnoreRulesOption ignoreRules = new IgnoreRulesOption();
+
+    @Mixin
     private ExpectOption expect = new ExpectOption();
 
     @Mixin
@@ -132,16 +147,17 @@ public final class SchemaCommand extends ServiceCommand {
     }
 
     private boolean changes() {
-        return !files.isEmpty() || merging.isGiven();
+        return !files.isEmpty() || merging.isGiven() || rules.isGiven();
     }
 
     @Override
     protected void run(Output out) {
         boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
         boolean lacksFiles = files.isEmpty() && !(includes.isEmpty() && children.isEmpty());
-        if (lacksFiles || (changes() ? prints : dryRun || expect.id() != null)) {
+        boolean commits = dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven();
+        if (lacksFiles || (changes() ? prints : commits)) {
             throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
-                    + " --deep-merge, --no-deep-merge and --merge-key change the schema with or without it;"
+                    + " the options for merges and rules change the schema with or without it;"
                     + " otherwise the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
         }
         if (folder == null ? withService : !names.isEmpty() || output != null) {
@@ -149,6 +165,7 @@ public final class SchemaCommand extends ServiceCommand {
         }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         merging.check();
+        rules.check();
         if (changes()) {
             upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), declared, out);
         } else {
@@ -175,22 +192,27 @@ public final class SchemaCommand extends ServiceCommand {
         } else if (descriptorSet == null) {
             SchemaText.joined(texts(schema)).lines().forEach(out::line);
             if (!all && names.isEmpty()) {
-                printOtherMergeKeys(schema, out);
+                printOtherFiles("Merge keys", schema.mergeKeys(), schema, out);
+                printOtherFiles("References", schema.references(), schema, out);
+                Map<String, String> unique = new TreeMap<>();
+                schema.uniqueFields().forEach(field -> unique.put(field, ""));
+                printOtherFiles("Unique fields", unique, schema, out);
+                rules.noteIdleRules(schema, this::note);
             }
         }
     }
 
-    /** Adds comments for the merge keys that the root's file does not show. */
-    private static void printOtherMergeKeys(Schema schema, Output out) {
+    /** Adds comments for the options of fields that the root's file does not show. */
+    private static void printOtherFiles(String title, Map<String, String> byField, Schema schema, Output out) {
         FileDescriptor file = schema.root().getFile();
-        List<String> others = schema.mergeKeys().entrySet().stream()
+        List<String> others = byField.entrySet().stream()
                 .filter(key -> file.getMessageTypes().stream()
                         .noneMatch(type -> key.getKey().startsWith(type.getFullName() + ".")))
-                .map(key -> "//   " + key.getKey() + "=" + key.getValue())
+                .map(key -> "//   " + key.getKey() + (key.getValue().isEmpty() ? "" : "=" + key.getValue()))
                 .toList();
         if (!others.isEmpty()) {
             out.line("");
-            out.line("// Merge keys in other files:");
+            out.line("// " + title + " in other files:");
             others.forEach(out::line);
         }
     }
@@ -229,6 +251,7 @@ public final class SchemaCommand extends ServiceCommand {
         Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
+        rules.addTo(builder);
         Schema newer = builder.childrenOf(stored).build();
         Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
@@ -238,16 +261,19 @@ public final class SchemaCommand extends ServiceCommand {
                         .branch(Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN))
                         .author(author.name(terminal()))
                         .load()) {
-            if (newer.isDeepMerge() && !stored.isDeepMerge() && ConfigRoot.formatVersion(store) > 1) {
-                note("programs of releases 0.1 and 0.2 cannot read a schema with deep merges; any that still runs fails"
-                        + " on this branch from this commit on, and commits nothing");
+            if (ConfigRoot.formatVersion(store) > 1) {
+                noteLockedOut(stored, newer);
             }
             stored.changesTo(newer).forEach(out::line);
             merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
-            ChangeId expected = expect.id();
-            ConfigBranch branch =
-                    expected == null ? root : root.with(CommitOptions.standard().expect(expected));
-            end(branch.prepareUpgradeSchema(message), out);
+            if (!stored.hasRules()) {
+                rules.noteIdleRules(newer, this::note);
+            }
+            end(root.with(commitOptions()).prepareUpgradeSchema(message), out);
+        } catch (RuleViolationException e) {
+            e.violations().forEach(new ViolationLines(out)::print);
+            out.flush();
+            throw new CommandFault(ViolationLines.refusal(e) + ". Mend the data first, or give --keep-violations", e);
         } catch (UnexpectedChangeException e) {
             out.flush();
             ExpectOption.tell(e.preview().changeId(), terminal());
@@ -255,10 +281,32 @@ public final class SchemaCommand extends ServiceCommand {
         }
     }
 
+    /** Tells of the programs that cannot write the branch any longer. */
+    private void noteLockedOut(Schema stored, Schema newer) {
+        boolean gainsRules = newer.hasRules() && !stored.hasRules();
+        if (gainsRules || (newer.isDeepMerge() && !stored.isDeepMerge())) {
+            note("programs of releases 0.1 and 0.2 cannot read a schema with " + (gainsRules ? "rules" : "deep merges")
+                    + "; any that still runs fails on this branch from this commit on, and commits nothing"
+                    + (gainsRules ? ". Later programs need config-rules to commit" : ""));
+        }
+    }
+
+    private CommitOptions commitOptions() {
+        ChangeId expected = expect.id();
+        CommitOptions options = CommitOptions.standard();
+        options = expected == null ? options : options.expect(expected);
+        options = keepViolations.isGiven() ? options.keepViolations() : options;
+        return ignoreRules.isGiven() ? options.ignoreRules() : options;
+    }
+
     private void end(PreparedCommit upgrade, Output out) {
         if (dryRun) {
             out.flush();
-            ExpectOption.tell(upgrade.preview().changeId(), terminal());
+            ConfigPreview preview = upgrade.preview();
+            ExpectOption.tell(preview.changeId(), terminal());
+            if (!preview.violations().isEmpty()) {
+                throw new RuleViolationException(preview.violations(), preview.violationCount());
+            }
             return;
         }
         CommitOutcome outcome = upgrade.submit();

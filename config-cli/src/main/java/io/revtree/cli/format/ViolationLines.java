@@ -1,5 +1,6 @@
 package io.revtree.cli.format;
 
+import io.revtree.RuleViolationException;
 import io.revtree.Violation;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
@@ -13,6 +14,14 @@ public final class ViolationLines {
 
     public ViolationLines(Output out) {
         this.out = out;
+    }
+
+    /** Returns the sentence that follows the printed violations of a refused commit, without a full stop. */
+    public static String refusal(RuleViolationException refused) {
+        int listed = refused.violations().size();
+        return Text.count(refused.violationCount(), "violation", "violations")
+                + (listed < refused.violationCount() ? ", of which the first " + listed + " are printed" : "")
+                + "; nothing was committed";
     }
 
     /** Prints a violation whose value is not from a file. */

@@ -4,6 +4,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Encoding;
 import io.revtree.cli.terminal.Text;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +34,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>among the given files, by the end of their paths
  *   <li>in the folders of the given files
  *   <li>among the files of descriptor sets
+ *   <li>in the jar of protovalidate, so that a project's own version of that file comes first
  * </ol>
  */
 final class ProtoSources {
+
+    private static final String PROTOVALIDATE = "buf/validate/validate.proto";
 
     private final List<Path> includes;
     private final Set<String> compiled;
@@ -106,10 +110,11 @@ final class ProtoSources {
             return standard.add(name);
         }
         Path file = inIncludes(name);
-        if (file == null) {
+        Source source = file != null ? add(file, folderOf(file, name)) : bundled(name);
+        if (source == null) {
             return false;
         }
-        add(file, folderOf(file, name)).importedAs.add(name);
+        source.importedAs.add(name);
         readImports();
         nameAll();
         return true;
@@ -168,7 +173,24 @@ final class ProtoSources {
     }
 
     private Source add(Path file, Path folder) {
-        String text = read(file);
+        return add(file, read(file), folder);
+    }
+
+    /** Returns the file of protovalidate if that is the name and no descriptor set has it; else null. */
+    private @Nullable Source bundled(String name) {
+        if (!name.equals(PROTOVALIDATE) || compiled.contains(name)) {
+            return null;
+        }
+        try (InputStream content = ProtoSources.class.getResourceAsStream("/" + name)) {
+            return content == null
+                    ? null
+                    : add(Path.of(name), new String(content.readAllBytes(), StandardCharsets.ISO_8859_1), Path.of(""));
+        } catch (IOException e) {
+            throw new CommandFault(name + " cannot be read from this jar: " + Text.reason(e), e);
+        }
+    }
+
+    private Source add(Path file, String text, Path folder) {
         Source known = byText.get(text);
         if (known != null) {
             return known;
@@ -221,10 +243,11 @@ final class ProtoSources {
                 return add(there, parent(candidate));
             }
         }
-        if (!compiled.contains(name)) {
+        Source bundled = bundled(name);
+        if (bundled == null && !compiled.contains(name)) {
             problems.add(missing(wanted, from));
         }
-        return null;
+        return bundled;
     }
 
     private static String missing(ProtoImport wanted, Source from) {

@@ -7,6 +7,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Text;
 import io.revtree.schema.CanonicalProtoFile;
+import io.revtree.schema.RuleDeclarations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +118,7 @@ public final class SchemaFiles {
     /** Compiles sources, and the imports that descriptor sets lack. */
     private void compile(List<Path> protos, List<Path> includes, FileDescriptorSet stored) {
         Map<String, FileDescriptorProto> compiled = new LinkedHashMap<>();
-        stored.getFileList().forEach(file -> compiled.put(file.getName(), file));
+        stored.getFileList().forEach(file -> compiled.put(file.getName(), RuleDeclarations.restored(file)));
         compiled.putAll(found);
         ProtoSources all = new ProtoSources(protos, includes, compiled.keySet());
         Set<String> lacking = new HashSet<>();

@@ -133,12 +133,7 @@ public abstract class CommitCommand extends ServiceCommand {
                     Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictAdvice(), e);
         } catch (RuleViolationException e) {
             print(e.violations(), out);
-            int listed = e.violations().size();
-            throw new CommandFault(
-                    Text.count(e.violationCount(), "violation", "violations")
-                            + (listed < e.violationCount() ? ", of which the first " + listed + " are printed" : "")
-                            + "; nothing was committed",
-                    e);
+            throw new CommandFault(ViolationLines.refusal(e), e);
         } catch (UnexpectedChangeException e) {
             ConfigPreview now = e.preview();
             now.changes().forEach(tree.changeLines(out, false)::print);
