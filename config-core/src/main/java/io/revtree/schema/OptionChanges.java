@@ -59,6 +59,7 @@ final class OptionChanges {
             OWN_OPTIONS.forEach(custom::clearField);
             Arrays.stream(OwnerOption.values())
                     .filter(option -> option.standsIn(plain))
+                    .filter(option -> option.decode(plain.getUnknownFields().getField(option.number)) != null)
                     .forEach(option -> custom.clearField(option.number));
             return TextFormat.printer()
                     .emittingSingleLine(true)
