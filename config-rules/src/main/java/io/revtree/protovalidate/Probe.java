@@ -106,7 +106,7 @@ final class Probe {
         Built ready = built();
         try {
             ready.validator.validate(DynamicMessage.getDefaultInstance(ready.field.getContainingType()));
-        } catch (CompilationException e) {
+        } catch (CompilationException | RuntimeException e) {
             throw new Unenforceable(oneLine(e) + "; correct the rule");
         } catch (ValidationException e) {
             // The rules of a list are evaluated for the empty one, which says nothing about other lists.

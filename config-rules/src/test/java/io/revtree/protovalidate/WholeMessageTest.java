@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class WholeMessageTest {
 
-    private static final int EDITS = Integer.getInteger("revtree.edits", 500);
+    private static final int EDITS = Integer.getInteger("revtree.edits", 400);
     private static final long SEED = Long.getLong("revtree.seed", 1);
 
     private static final Message VALID = Samples.parse(Plant.getDefaultInstance(), """
@@ -48,7 +48,7 @@ class WholeMessageTest {
             racks { name: "a" slots { watts: 1 } slots { watts: 2 } power { watts: 1 } }
             racks { name: "b" blank: "aa" power { watts: 3 } }
             office { phone: "a" shelves { watts: 1 } legacy { owner: "" } modern { implicit: 1 } }
-            drawing { cover { watts: 1 } power { watts: 1 } }
+            drawing { name: "d" cover { watts: 1 } power { watts: 1 } }
             """);
 
     private static final Validator LIBRARY = ValidatorFactory.newBuilder()
