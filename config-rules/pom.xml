@@ -97,6 +97,22 @@
           </archive>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- The code generated for groups uses what protobuf itself has deprecated. -->
+                <arg>-Xlint:-deprecation</arg>
+              </compilerArgs>
+              <showDeprecation>false</showDeprecation>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
