@@ -70,20 +70,40 @@ interface Conflict {
   values: Partial<Record<Side | 'base', FieldValue>>;
 }
 
-/** An objection of a check. */
+/** An objection of a rule or a check. */
 interface Violation {
   path: string;
   field?: string;
   rule: string;
   message: string;
+  /** The refused value as JSON, which may be cut short. */
+  value?: string;
+}
+
+interface Violations {
+  violations: Violation[];
+  violation_count: number;
+}
+
+interface Reference {
+  path: string;
+  field: string;
+  target: string;
+  /** The position of the value; only a reference of the node itself has it. */
+  pointer?: string;
+  dangling?: boolean;
+}
+
+interface References {
+  to: Reference[];
+  to_count: number;
+  from: Reference[];
 }
 
 /** The answer to a dry run. */
-interface Preview extends Changes {
+interface Preview extends Changes, Violations {
   /** Absent while there are conflicts. */
   change_id?: string;
-  violations: Violation[];
-  violation_count: number;
   /** The commit that an undo takes back. */
   undone?: Commit;
   conflicts: Conflict[];
@@ -148,6 +168,8 @@ interface Field {
   oneof?: string;
   repeated?: true;
   values?: string[];
+  /** The containers that the field, or a field inside it, refers to. */
+  refers_to?: string[];
 }
 
 /** What the schema says of a path. */
@@ -157,6 +179,11 @@ interface Place {
   in_container: boolean;
   /** The outermost container without keys in which the path names a position. */
   list?: string;
+  /** The names of the fields of the key, in their order. */
+  key?: string[];
+  /** Whether the tree has rules, and whether it has fields that refer to nodes. */
+  rules?: true;
+  references?: true;
   fields: Field[];
   children: {name: string; container: boolean; count?: number; set?: boolean}[];
 }

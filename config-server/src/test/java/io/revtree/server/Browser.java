@@ -235,6 +235,12 @@ final class Browser implements AutoCloseable {
         assertThat(fault).as("the fault of the request that was held back").isNull();
     }
 
+    /** Returns the URLs of the requests that the document has finished. */
+    String requests() {
+        return String.valueOf(
+                driver.executeScript("return performance.getEntriesByType('resource').map(one => one.name)"));
+    }
+
     List<WebElement> all(String selector) {
         return driver.findElements(By.cssSelector(selector));
     }

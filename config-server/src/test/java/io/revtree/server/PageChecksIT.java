@@ -62,8 +62,11 @@ class PageChecksIT {
             assertThat(browser.find("[name=vlan][aria-invalid] + * .violations").getText())
                     .containsOnlyOnce("has VLAN 8");
             assertThat(browser.focused().getDomProperty("value")).isEqualTo("8");
+            assertThat(browser.find("#other-violations a[href='/tree/devices/olt-02']")
+                            .getDomAttribute("target"))
+                    .isEqualTo("_blank");
             browser.fill("vlan", "9");
-            browser.awaitGone(".violations, [aria-invalid]");
+            browser.awaitGone("td .violations, [aria-invalid]");
 
             browser.preview();
             browser.press("For ticket 12", Keys.ENTER);
@@ -92,6 +95,7 @@ class PageChecksIT {
             browser.find("dialog button", "Cancel").click();
             assertThat(browser.find("[name=vlan][aria-invalid]").getDomProperty("value"))
                     .isEqualTo("9");
+            assertThat(browser.requests()).contains("/v1/blame").doesNotContain("/v1/references");
         }
     }
 }

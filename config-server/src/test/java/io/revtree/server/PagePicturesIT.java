@@ -106,7 +106,7 @@ class PagePicturesIT {
                         device -> change.apply(device.toBuilder()).build());
     }
 
-    private static void take(Browser browser, String name) throws IOException {
+    static void take(Browser browser, String name) throws IOException {
         String folder = System.getProperty("revtree.pictures", "config-server/target/pictures");
         Path file = Path.of("..", folder, name);
         browser.picture(file);

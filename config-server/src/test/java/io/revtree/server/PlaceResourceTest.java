@@ -38,6 +38,21 @@ class PlaceResourceTest {
     }
 
     @Test
+    void aFieldNamesTheContainersThatItsValuesReferToAtAnyDepth() {
+        try (ServedNetwork campus = CampusTree.serve("");
+                ServedNetwork site = PageSchema.serve()) {
+            JsonObject place = json(campus.get("/v1/schema?path=/ports"));
+
+            assertThat(place.toString()).contains("\"key\":[\"id\"]", "\"rules\":true", "\"references\":true");
+            assertThat(place.getAsJsonArray("fields"))
+                    .filteredOn(field -> field.toString().contains("\"refers_to\":[\"/profiles\"]"))
+                    .extracting(field -> field.getAsJsonObject().get("name").getAsString())
+                    .containsExactly("profile", "spares", "shifts", "queues", "extra");
+            assertThat(site.get("/v1/schema?path=/cables").body()).doesNotContain("rules", "refer");
+        }
+    }
+
+    @Test
     void everyFieldAcceptsItsExample() {
         try (ServedNetwork network = new ServedNetwork();
                 ServedNetwork site = PageSchema.serve()) {

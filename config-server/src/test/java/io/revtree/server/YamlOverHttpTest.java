@@ -46,6 +46,15 @@ class YamlOverHttpTest {
     }
 
     @Test
+    void aParsedTextNamesTheLinesOfFieldPathsThatItHas() {
+        JsonObject node = parse("path=/devices&locate=vlan&locate=labels.b", "id: x\nlabels:\n  b: y\nvlan: 7\n");
+        JsonObject value = parse("path=/devices&field=labels&locate=labels.b&locate=vlan&locate=%5B", "a: x\nb: y\n");
+
+        assertThat(node.get("lines")).hasToString("{\"vlan\":4,\"labels.b\":3}");
+        assertThat(value.get("lines")).hasToString("{\"labels.b\":2}");
+    }
+
+    @Test
     void aNodeIsReadAsItWasWritten() {
         addAdapter();
 

@@ -3,14 +3,20 @@ package io.revtree.server.resource;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
-import io.revtree.json.JsonSource;
+import io.revtree.Violation;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Reply;
 import io.revtree.service.Place;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
 import io.revtree.value.NestedValue;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
 
 /** The JSON that a text stands for at a place of the tree: {@code POST /v1/parse}, for editors. It commits nothing. */
 final class ParseResource {
@@ -22,25 +28,50 @@ final class ParseResource {
         TreeState state = call.parameters().text("at") == null ? head : call.state();
         Place place = state.place(call.parameters().required("path"));
         String field = call.parameters().text("field");
+        Set<String> located = new LinkedHashSet<>(call.parameters().all("locate"));
         call.parameters().refuseOthers();
-        JsonSource text = JsonBody.value(call);
-        NestedValue value = field == null
-                ? NodeValues.of(state.schema(), call.tree().codec().read(text, place.type()))
-                : valueAt(state, place, NodeValues.path(field), text);
+        SourceMap.Source source = new SourceMap.Source("the body", JsonBody.value(call), state.schema());
+        Parsed parsed = field == null
+                ? node(source, place, call.tree().codec().read(source.text(), place.type()))
+                : valueAt(source, state, place, NodeValues.path(field));
+        Map<String, Integer> lines = new LinkedHashMap<>();
+        for (String one : located) {
+            SourceLocation found =
+                    parsed.map().locate(new Violation(place.path().toString(), one, "", ""));
+            if (found != null) {
+                lines.put(one, found.position().line());
+            }
+        }
         return Reply.object(out -> {
-            if (value.value() != null) {
-                out.name("value").jsonValue(value.json());
+            if (parsed.value().value() != null) {
+                out.name("value").jsonValue(parsed.value().json());
+            }
+            if (!located.isEmpty()) {
+                out.name("lines").beginObject();
+                for (Map.Entry<String, Integer> line : lines.entrySet()) {
+                    out.name(line.getKey()).value(line.getValue());
+                }
+                out.endObject();
             }
         });
     }
 
+    /** A value, and the places of its parts in its text. */
+    private record Parsed(NestedValue value, SourceMap map) {}
+
+    private static Parsed node(SourceMap.Source source, Place place, Message node) {
+        return new Parsed(NodeValues.of(source.schema(), node), source.ofNode(place.path(), node));
+    }
+
     /** Returns the value that a field would have. The stored node gives the way to it its elements, and each Any its type. */
-    private static NestedValue valueAt(TreeState state, Place place, FieldPath field, JsonSource text) {
+    private static Parsed valueAt(SourceMap.Source source, TreeState state, Place place, FieldPath field) {
         Message node = place.isContainer()
                 ? DynamicMessage.getDefaultInstance(place.type())
                 : state.get(place.path().toString(), 0);
         NestedValue target = NodeValues.toEdit(NodeValues.of(state.schema(), node), field);
-        Message changed = target.replacedBy(target.read(text));
-        return NodeValues.own(NodeValues.of(state.schema(), changed), target.pathByPositions());
+        Object read = target.read(source.text());
+        return new Parsed(
+                NodeValues.own(NodeValues.of(state.schema(), target.replacedBy(read)), target.pathByPositions()),
+                source.ofValue(place.path(), target, read));
     }
 }

@@ -13,7 +13,14 @@ import io.revtree.service.ChildSummary;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.NodeValues;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Schema information for a path: {@code GET /v1/schema?path=}, for programs that build forms and tables. */
@@ -31,6 +38,8 @@ final class PlaceResource {
         FieldAnnotations annotations = new FieldAnnotations(state.schema());
         Declaration declared = Declaration.of(state.schema().root(), annotations, path);
         FieldDescriptor inner = within == null ? null : fieldAt(state, path, NodeValues.path(within));
+        boolean hasReferences = !state.schema().references().isEmpty();
+        Map<String, String> containers = hasReferences ? state.referredContainers(path.toString()) : Map.of();
         return Reply.json(out -> {
             out.beginObject();
             out.name("path").value(path.toString());
@@ -40,13 +49,32 @@ final class PlaceResource {
             if (declared.list() != null) {
                 out.name("list").value(declared.list().toString());
             }
+            if (!declared.key().isEmpty()) {
+                texts(out.name("key"), declared.key());
+            }
+            if (state.schema().hasRules()) {
+                out.name("rules").value(true);
+            }
+            if (hasReferences) {
+                out.name("references").value(true);
+            }
             if (inner != null) {
-                field(out.name("field"), inner, false, annotations.access(inner));
+                field(
+                        out.name("field"),
+                        inner,
+                        false,
+                        annotations.access(inner),
+                        referred(inner, containers, declared.type()));
             }
             out.name("fields").beginArray();
             for (FieldDescriptor field : declared.type().getFields()) {
                 if (children.stream().noneMatch(child -> child.name().equals(field.getName()))) {
-                    field(out, field, declared.key().contains(field.getName()), annotations.access(field));
+                    field(
+                            out,
+                            field,
+                            declared.key().contains(field.getName()),
+                            annotations.access(field),
+                            referred(field, containers, declared.type()));
                 }
             }
             out.endArray();
@@ -107,7 +135,56 @@ final class PlaceResource {
         }
     }
 
-    private static void field(JsonWriter out, FieldDescriptor field, boolean isKey, Access access) throws IOException {
+    /**
+     * Returns the containers that a field of a node, or a field inside it, refers to.
+     *
+     * @param containers those of the whole node, by the full names of their fields
+     */
+    private static Set<String> referred(FieldDescriptor field, Map<String, String> containers, Descriptor node) {
+        Set<String> referred = new TreeSet<>();
+        Set<Descriptor> visited = new HashSet<>();
+        Deque<FieldDescriptor> open = new ArrayDeque<>(containers.isEmpty() ? List.of() : List.of(annotated(field)));
+        while (!open.isEmpty()) {
+            FieldDescriptor next = open.pop();
+            String container = containers.get(next.getFullName());
+            if (container != null) {
+                referred.add(container);
+            } else if (next.getJavaType() == FieldDescriptor.JavaType.MESSAGE && visited.add(next.getMessageType())) {
+                open.addAll(next.getMessageType().getFields());
+            }
+        }
+        if (visited.stream().anyMatch(type -> type.getFullName().equals("google.protobuf.Any"))) {
+            // An Any can hold any message, but hardly the node's own.
+            containers.forEach((name, container) -> {
+                if (!name.substring(0, name.lastIndexOf('.')).equals(node.getFullName())) {
+                    referred.add(container);
+                }
+            });
+        }
+        return referred;
+    }
+
+    /** Returns the field that has the annotations of a value. For the value of a map's entry, that is the map. */
+    private static FieldDescriptor annotated(FieldDescriptor field) {
+        Descriptor entry = field.getContainingType();
+        return entry.getOptions().getMapEntry()
+                ? entry.getContainingType().getFields().stream()
+                        .filter(map -> map.isMapField() && map.getMessageType().equals(entry))
+                        .findFirst()
+                        .orElse(field)
+                : field;
+    }
+
+    private static void texts(JsonWriter out, Collection<String> texts) throws IOException {
+        out.beginArray();
+        for (String text : texts) {
+            out.value(text);
+        }
+        out.endArray();
+    }
+
+    private static void field(JsonWriter out, FieldDescriptor field, boolean isKey, Access access, Set<String> referred)
+            throws IOException {
         out.beginObject();
         out.name("name").value(field.getName());
         out.name("type").value(type(field));
@@ -127,6 +204,9 @@ final class PlaceResource {
         }
         if (field.isRepeated()) {
             out.name("repeated").value(true);
+        }
+        if (!referred.isEmpty()) {
+            texts(out.name("refers_to"), referred);
         }
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
             out.name("values").beginArray();

@@ -15,7 +15,8 @@ const LINES_MIN = 1;
 /**
  * @typedef {object} Options
  * @property {boolean} [isLinked] false where a link to the place would leave what the user is doing
- * @property {(change: Change, field: string) => unknown} [noteOf] returns the content below a field, or nothing
+ * @property {(change: Change, field: string) => unknown} [noteOf] returns the content below a field, or nothing; for the
+ *     empty name, that below all fields
  * @property {(change: Change, pair: Pair) => unknown} [actionOf] returns the button of a part that differs
  */
 
@@ -88,26 +89,28 @@ function fields(change, lines, {noteOf, actionOf}) {
           ${kind === 'REMOVE' ? nothing : html`<td class="after">${shown(pair.after, pair.before)}</td>`}
           ${action ? html`<td class="do">${action(pair)}</td>` : nothing}`;
   /** @param {string} name */
+  const remark = (name) => {
+    const note = noteOf?.(change, name) ?? nothing;
+    return note === nothing
+      ? nothing
+      : html`<tr class="remark">
+          <td colspan=${columns}>${note}</td>
+        </tr>`;
+  };
+  /** @param {string} name */
   const row = (name) => {
     const pair = whole.at(name);
-    const note = noteOf?.(change, name) ?? nothing;
     return html`${
       pair.isEqual && change.leaves?.length
         ? nothing
         : html`<tr>
             ${cells(pair)}
           </tr>`
-    }${
-      note === nothing
-        ? nothing
-        : html`<tr class="remark">
-            <td colspan=${columns}>${note}</td>
-          </tr>`
-    }`;
+    }${remark(name)}`;
   };
   return html`<table>
     <tbody>
-      ${changedFields(change).map(row)}
+      ${changedFields(change).map(row)}${remark('')}
     </tbody>
   </table>`;
 }

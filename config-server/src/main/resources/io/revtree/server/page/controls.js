@@ -2,7 +2,8 @@
 import {html, nothing, render} from './lit/lit-html.js';
 import {element, elements, report} from './dom.js';
 import {toJson} from './json.js';
-import {atField} from './violations.js';
+import {offerKeys} from './offered-keys.js';
+import {grouped, linkAside, list, topField} from './violations.js';
 import {YamlEditor} from './yaml-editor.js';
 
 /** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement | YamlEditor} Control */
@@ -44,7 +45,9 @@ export function input(field, value, id) {
       ${options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}
     </select>`;
   }
-  if (type === 'text' && !field.key) {
+  // An input would drop the line breaks of its value.
+  const [container] = /[\r\n]/.test(given) ? [] : (field.refers_to ?? []);
+  if (type === 'text' && !field.key && !container) {
     return html`<textarea
       id=${id}
       name=${field.name}
@@ -57,17 +60,21 @@ export function input(field, value, id) {
       @keydown=${submitLine}
     ></textarea>`;
   }
+  const offer = container ? offerKeys(container) : nothing;
   return html`<input
-    id=${id}
-    name=${field.name}
-    data-given=${given}
-    .value=${given}
-    ?required=${field.key}
-    dir="auto"
-    autocomplete="off"
-    inputmode=${type === 'number' ? 'decimal' : nothing}
-    placeholder=${type === 'time' ? field.example : type === 'bytes' ? 'Base64' : nothing}
-  />`;
+      id=${id}
+      name=${field.name}
+      data-given=${given}
+      .value=${given}
+      ?required=${field.key}
+      dir="auto"
+      autocomplete="off"
+      inputmode=${type === 'number' ? 'decimal' : nothing}
+      placeholder=${container ? `A key in ${container}` : type === 'time' ? field.example : type === 'bytes' ? 'Base64' : nothing}
+      list=${container ? `${id}-keys` : nothing}
+      @focus=${offer}
+      @input=${offer}
+    />${container ? html`<datalist id="${id}-keys"></datalist>` : nothing}`;
 }
 
 /**
@@ -181,24 +188,47 @@ export function showProblem(shown, problem) {
 }
 
 /**
- * Shows the violations of a node at the controls of their fields, if a form is shown. Each stays until its field is edited.
+ * Shows violations in the form, if one is shown. Those of the form's node stand at the controls of their fields, each until
+ * its field is edited. All others stand below the controls.
  * @param {Violation[]} violations
+ * @param {string} [node] the path of the form's node
  */
-export function showViolations(violations) {
-  for (const control of controls()) showAt(control, violations);
-  const first = controls().find((control) => control.hasAttribute('aria-describedby'));
+export function showViolations(violations, node) {
+  const below = element('#other-violations');
+  if (!below) return;
+  const all = controls();
+  const placed = grouped(violations, (one) => (one.path === node ? controlOf(one, all) : undefined));
+  for (const control of all) showAt(control, placed.get(control) ?? []);
+  render(
+    list(placed.get(undefined) ?? [], (one) => (one.path === node ? nothing : linkAside(one))),
+    below,
+  );
+  const first = all.find((control) => placed.has(control));
   if (first) reveal(first);
+  else if (violations.length) below.scrollIntoView({block: 'center'});
 }
 
 /**
- * Shows the violations of a control's field. A control without a name is that of the whole node.
+ * Returns the control for a violation of the form's node. A control without a name is that of the whole node, and a oneof
+ * stands at its first field.
+ * @param {Violation} violation
+ * @param {Control[]} all
+ */
+function controlOf(violation, all) {
+  const name = topField(violation);
+  return all.find((control) => !control.name || control.name === name || control.closest('tr')?.dataset.oneof === name);
+}
+
+/**
+ * Shows violations below a control. A YAML editor also marks their lines.
  * @param {Control} control
  * @param {Violation[]} violations
  */
 export function showAt(control, violations) {
   const below = /** @type {HTMLElement} */ (element(`#${control.id}-violations`));
-  const content = atField(violations, control.name);
-  render(content, below);
-  mark(control, content === nothing ? null : below.id);
-  if (content !== nothing) unhide(control);
+  render(list(violations), below);
+  mark(control, violations.length ? below.id : null);
+  if (violations.length) unhide(control);
+  if (control instanceof YamlEditor)
+    control.markViolations(violations, (lineOf) => render(list(violations, lineOf), below));
 }

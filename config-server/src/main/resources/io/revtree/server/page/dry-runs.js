@@ -11,6 +11,7 @@ const TRIES = 3;
  * The user's input to a change.
  * @typedef {object} Input
  * @property {string} message the message of the commit, which checks can read
+ * @property {boolean} [ignoresRules] whether the commit is made in spite of the tree's rules; its dry runs show the violations
  * @property {Map<string, Side>} chosen the sides that win the conflicts, by their ids
  */
 
@@ -104,5 +105,10 @@ export const dryRun = (change, input) =>
  * @param {DryRun} shown
  * @returns {Promise<Changes>}
  */
-export const commit = async (change, {message, chosen}, {conflicts, result}) =>
-  post(await requestOf(change, message), {expect: result?.change_id}, conflicts, (id) => chosen.get(id));
+export const commit = async (change, {message, chosen, ignoresRules}, {conflicts, result}) =>
+  post(
+    await requestOf(change, message),
+    {expect: result?.change_id, ignore_rules: ignoresRules ? 'true' : null},
+    conflicts,
+    (id) => chosen.get(id),
+  );

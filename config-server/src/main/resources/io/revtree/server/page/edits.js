@@ -12,7 +12,8 @@ export const SIDES = ['the other change', 'your change'];
 /**
  * An edit of a place.
  * @typedef {object} Edit
- * @property {'put' | 'add' | 'remove'} op
+ * @property {'put' | 'add' | 'remove' | 'move'} op
+ * @property {string} [key] the new key of a move, as a segment of a path
  * @property {Values} [values] the fields that the user has seen
  * @property {Values} [changed] the new values; undefined clears a field
  */
@@ -26,6 +27,7 @@ export const SIDES = ['the other change', 'your change'];
  */
 async function preview(page, seen, edit, texts) {
   let path = seen.place.path;
+  const moved = () => (edit.key === undefined ? undefined : places.child(places.above(path), edit.key));
   const made = await page.preview({
     ...texts,
     seen,
@@ -36,15 +38,19 @@ async function preview(page, seen, edit, texts) {
       const value = edit.changed && {...(target.values ?? edit.values), ...edit.changed};
       return {
         url: '/v1/commits',
-        body: {base: target.base, edits: [{op: edit.op, path, value, needs_key: edit.op === 'add' || undefined}]},
+        body: {
+          base: target.base,
+          edits: [{op: edit.op, path, to: moved(), value, needs_key: edit.op === 'add' || undefined}],
+        },
       };
     },
     refused({changes, violations}) {
-      const node = edit.op === 'add' ? addedPath(path, changes) : path;
-      showViolations(violations.filter((one) => one.path === node));
+      // The form below a removal is that of another change.
+      if (edit.op !== 'remove')
+        showViolations(violations, edit.op === 'add' ? addedPath(path, changes) : (moved() ?? path));
     },
   });
-  return made && {path, changes: made.changes};
+  return made && {path: moved() ?? path, changes: made.changes};
 }
 
 /**
@@ -66,8 +72,9 @@ function addedPath(container, changes) {
  */
 async function targetOf(seen, {op, changed = {}}, newest) {
   const {path, list} = seen.place;
-  // A new child replaces nothing, unless it is added below a position.
-  const base = op === 'add' && !list ? newest : await baseOf(seen, newest, op === 'put' ? 'own' : 'whole');
+  // A new child or a new key replaces nothing, unless it is below a position.
+  const base =
+    (op === 'add' || op === 'move') && !list ? newest : await baseOf(seen, newest, op === 'put' ? 'own' : 'whole');
   return base === newest ? {path, base} : follow(seen, newest, op === 'put' ? Object.keys(changed) : null);
 }
 
@@ -166,6 +173,24 @@ export const remove = (page, seen) =>
       action: 'Remove',
       isRemoval: true,
       message: `Remove ${seen.place.path}`,
+    },
+  );
+
+/**
+ * Previews another key of a node, in the node and in all references to it.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {string} key a segment of a path
+ */
+export const move = (page, seen, key) =>
+  preview(
+    page,
+    seen,
+    {op: 'move', key},
+    {
+      title: `Rename ${places.title(seen.place.path)} to ${places.name(key)}`,
+      action: 'Rename',
+      message: `Rename ${seen.place.path} to ${key}`,
     },
   );
 

@@ -7,6 +7,7 @@ import {isNested, stepsIn} from './outline.js';
 import {Pair} from './pairs.js';
 import {pointerOf} from './pointers.js';
 import {putBackButton, putBackFrom} from './put-back.js';
+import {targetLink} from './references.js';
 import {editButton} from './value-editor.js';
 import {commitLink, differing, shown, text} from './values.js';
 import {valueLines} from './yaml-lines.js';
@@ -20,6 +21,7 @@ import {valueLines} from './yaml-lines.js';
  * @property {Values} values the fields that are shown
  * @property {Values | null} now the fields in the newest state; null if the node was removed, or has another position
  * @property {Origins} origins
+ * @property {Promise<import('./references.js').Loaded> | null} references
  * @property {Values | null} previous the fields before the live change that has just come
  */
 
@@ -59,6 +61,9 @@ const edit = (page, seen, node, field, steps) =>
   !seen.at && isWritable(page, node, field) && node.values[field.name] !== undefined
     ? editButton({page, seen, values: node.values, steps})
     : nothing;
+
+/** @type {(seen: Seen, node: ShownNode, field: Field, steps: Step[]) => unknown} */
+const target = ({at}, {references}, field, steps) => (field.refers_to ? targetLink(references, steps, at) : nothing);
 
 /**
  * Shows the value that a field of an earlier state has now, if that is another.
@@ -119,7 +124,7 @@ function annotations(page, seen, node, field) {
         : nothing;
     return {
       style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${fresh.has(pointerOf(steps)) ? 'flash' : ''}`,
-      note: isTop ? valueNow(node, name) : nothing,
+      note: isTop ? valueNow(node, name) : isNested(value) ? nothing : target(seen, node, field, steps),
       side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>
         <div class="do">${edit(page, seen, node, field, steps)} ${putBack}</div>`,
     };
@@ -159,7 +164,7 @@ export function fields(page, seen, node) {
     return html`<tr class="${changed.includes(name) ? 'flash' : ''} ${origin?.before ? '' : 'first'}">
       <th scope="row">${name}</th>
       <td class="plain">
-        ${shown(values[name])}${valueNow(node, name)}
+        ${shown(values[name])}${target(seen, node, field, [name])}${valueNow(node, name)}
         <div class="slot"></div>
       </td>
       <td class="who">${origin ? setBy(origin) : nothing}</td>

@@ -18,7 +18,7 @@ import {submitted} from './dom.js';
 import {toJson} from './json.js';
 import * as places from './places.js';
 import {differing} from './values.js';
-import {yamlEditor, yamlOf} from './yaml-editor.js';
+import {keysFor, yamlEditor, yamlOf} from './yaml-editor.js';
 
 /** @typedef {import('./controls.js').Control} Control */
 
@@ -78,6 +78,7 @@ export async function form(page, url, seen, {fields, values, submit}) {
   return html`<form class="fields panel" @submit=${send} @input=${edited} @keydown=${submitByKeys}>
     <nav class="modes" aria-label="Kind of editor">${tab('Fields', '1', !isYaml)} ${tab('YAML', 'yaml', isYaml)}</nav>
     ${body.content}
+    <div id="other-violations"></div>
     <p class="pager">
       <button class="main">See the change</button>
       <button type="button" @click=${() => page.go(places.href(path), {discards: true})}>Cancel</button>
@@ -98,9 +99,10 @@ async function wholeNode(seen, values) {
     .filter((field, i) => field.key || i === 0)
     .map(({name, example}) => `${name}: ${toJson(example)}`)
     .join('\n');
+  const containers = [...new Set(seen.place.fields.flatMap((field) => field.refers_to ?? []))];
   return {
     content: html`<div class="whole">
-      ${yamlEditor(place, {id: 'node', name: '', label: 'The node', given, placeholder, lines: NODE_LINES})}
+      ${yamlEditor(place, {id: 'node', name: '', label: 'The node', given, placeholder, lines: NODE_LINES, containers})}
       <div id="node-violations"></div>
     </div>`,
     async changed() {
@@ -126,11 +128,16 @@ async function rows(seen, fields, values) {
     if (!isNested(field)) return input(field, values[name], id);
     const place = {seen, field: name};
     const given = values[name] === undefined ? '' : await yamlOf(place);
-    return yamlEditor(place, {id, name, label: name, given, placeholder: toJson(example).replaceAll('":', '": ')});
+    const placeholder = toJson(example).replaceAll('":', '": ');
+    return yamlEditor(place, {id, name, label: name, given, placeholder, ...keysFor(field)});
   };
   /** @type {(field: Field, i: number) => Promise<unknown>} */
   const row = async (field, i) =>
-    html`<tr class=${isNested(field) ? 'tall' : nothing} ?hidden=${offered.includes(field)}>
+    html`<tr
+      class=${isNested(field) ? 'tall' : nothing}
+      data-oneof=${field.oneof ?? nothing}
+      ?hidden=${offered.includes(field)}
+    >
       <th scope="row">
         <label for="field-${i}" @click=${() => controls()[i].focus()}>${field.name}</label
         >${field.key ? html` <small>key</small>` : nothing}
@@ -190,5 +197,6 @@ function emptyRivals(fields, edited) {
     .filter((control, i) => control !== edited && fields[i].oneof === oneof)
     .forEach((control) => {
       control.value = '';
+      showAt(control, []);
     });
 }

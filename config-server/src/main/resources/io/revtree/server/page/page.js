@@ -4,6 +4,7 @@ import {asProblem, BRANCH, get, send} from './api.js';
 import * as drafts from './drafts.js';
 import * as places from './places.js';
 import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
+import {checkView} from './check.js';
 import {compareView} from './compare.js';
 import {controls, mayLeave} from './controls.js';
 import {element, elements, entered, submitted} from './dom.js';
@@ -29,6 +30,7 @@ const VIEWS = new Map(
     find: findView,
     compare: compareView,
     branches: refsView,
+    violations: checkView,
   }),
 );
 
@@ -332,7 +334,8 @@ addEventListener('popstate', (event) => {
 });
 
 document.addEventListener('click', (event) => {
-  const href = event.target instanceof Element && event.target.closest('a[href^="/"]')?.getAttribute('href');
+  const href =
+    event.target instanceof Element && event.target.closest('a[href^="/"]:not([target])')?.getAttribute('href');
   if (
     !href ||
     event.defaultPrevented ||

@@ -34,6 +34,7 @@ export async function preview(page, change) {
   let refreshes = 0;
   let waiting = 0;
   let fault = '';
+  let ignoresRules = false;
   /** @type {Changes | null} */
   let made = null;
 
@@ -42,14 +43,18 @@ export async function preview(page, change) {
   document.body.append(dialog);
   const draw = () => render(view(), dialog);
   const messageField = () => /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
-  const input = () => ({message: messageField().value.trim(), chosen: new Map(chosen)});
-  const isRefused = () => !!shown.result?.violation_count;
+  const input = () => ({message: messageField().value.trim(), chosen: new Map(chosen), ignoresRules});
+  const hasViolations = () => !!shown.result?.violation_count;
+  const isRefused = () => hasViolations() && !ignoresRules;
+  const mayIgnoreRules = page.caller.role === 'admin' && (!change.seen || change.seen.place.rules);
 
   /** Repeats the dry run. Outdated answers are ignored. */
   const refresh = async () => {
     const mine = ++refreshes;
     const next = await dryRun(change, input());
-    if (mine === refreshes) shown = next;
+    if (mine !== refreshes) return;
+    ignoresRules &&= next.result?.change_id === shown.result?.change_id; // the consent is for one change
+    shown = next;
   };
   /** Commits the change that is shown. A refusal is explained by the change as it would be now. */
   const commitShown = async () => {
@@ -89,6 +94,17 @@ export async function preview(page, change) {
     if (!waiting) attempt(isRefused() ? refresh : commitShown);
   };
 
+  /** @param {Event & {target: HTMLInputElement}} event */
+  const consent = ({target}) => {
+    ignoresRules = target.checked;
+    draw();
+  };
+  const ignoreBox = () =>
+    html`<label class="ignore">
+      <input type="checkbox" name="ignore_rules" .checked=${ignoresRules} @change=${consent} />
+      Commit in spite of the tree’s rules
+    </label>`;
+
   const view = () => {
     const {result, conflicts} = shown;
     const canCommit = result?.change_id && result.change_count && !isRefused();
@@ -109,6 +125,7 @@ export async function preview(page, change) {
         <label>Why? <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
         ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
+        ${hasViolations() && mayIgnoreRules ? ignoreBox() : nothing}
         <footer>
           <span
             >Commits to <b><bdi>${page.branch}</bdi></b> as <b>${page.caller.name}</b>.</span
@@ -135,7 +152,7 @@ export async function preview(page, change) {
     focusHeading();
     await page.again();
     focusHeading();
-  } else if (shown.result && isRefused()) {
+  } else if (shown.result && hasViolations()) {
     change.refused?.(shown.result);
   }
   return made;

@@ -11,6 +11,8 @@ import {form} from './form.js';
 import {commitAt, crumbs, past} from './heading.js';
 import {originsOf} from './origins.js';
 import {hasShifted} from './positions.js';
+import {referencesOf, referrers} from './references.js';
+import {renameForm} from './rename.js';
 import {pairsOf, stateAt, steps} from './steps.js';
 import {commitLink} from './values.js';
 
@@ -61,7 +63,10 @@ async function node(page, url, seen, isUpdate) {
   const previous = isUpdate && last.path === path ? last.values : null;
   last = {path, values};
   const editable = place.fields.filter((field) => !field.key && !field.access);
-  const isEdited = !at && url.searchParams.has('edit') && page.canWrite();
+  const canRename = !at && !!place.key && place.in_container && page.canWrite();
+  const isRenamed = canRename && url.searchParams.has('rename');
+  const isEdited = isRenamed || (!at && url.searchParams.has('edit') && page.canWrite());
+  const references = referencesOf(seen);
   const isPosition = place.in_container && !place.fields.some((field) => field.key);
   const [latest] = log.commits;
   const earlier = pairs.get(latest?.id) && latest.parents[0];
@@ -88,7 +93,13 @@ async function node(page, url, seen, isUpdate) {
             : html` ${
                 editable.length ? html`<a class="button" href=${places.href(path, '', {edit: '1'})}>Edit</a>` : nothing
               }
+              ${canRename ? html`<a class="button" href=${places.href(path, '', {rename: '1'})}>Rename</a>` : nothing}
               ${place.in_container ? html`<button class="danger" @click=${page.action(remove)}>Remove</button>` : nothing}`
+        }
+        ${
+          path === '/' && place.rules && !isEdited
+            ? html`<a class="button" href=${places.link('/violations', {at})}>Check the rules</a>`
+            : nothing
         }
         ${
           earlier && !isEdited
@@ -103,11 +114,13 @@ async function node(page, url, seen, isUpdate) {
     </div>
     ${past(page, seen, !now)}
     ${
-      isEdited
-        ? await form(page, url, seen, {fields: editable, values, submit: save})
-        : fields(page, seen, {values, now: isShifted ? null : now, origins, previous})
+      isRenamed
+        ? renameForm(page, seen)
+        : isEdited
+          ? await form(page, url, seen, {fields: editable, values, submit: save})
+          : fields(page, seen, {values, now: isShifted ? null : now, origins, previous, references})
     }
-    ${children(seen)}
+    ${children(seen)} ${referrers(references, seen)}
     <div class="section">
       <h2>History</h2>
       ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}

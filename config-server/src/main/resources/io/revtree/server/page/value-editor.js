@@ -2,13 +2,24 @@
 import {html, nothing, render} from './lit/lit-html.js';
 import {loadAce} from './ace.js';
 import {asProblem, get, ifFound, Problem} from './api.js';
-import {controls, hasInput, input, mayLeave, showAt, showProblem, submit, submitByKeys, valueIn} from './controls.js';
+import {
+  controls,
+  hasInput,
+  input,
+  mayLeave,
+  showAt,
+  showProblem,
+  showViolations,
+  submit,
+  submitByKeys,
+  valueIn,
+} from './controls.js';
 import {element, submitted} from './dom.js';
 import * as edits from './edits.js';
 import {TypedJson} from './json.js';
 import * as places from './places.js';
 import {fieldPathOf, label, shortLabel, valueAt, withValue} from './pointers.js';
-import {yamlEditor, yamlOf} from './yaml-editor.js';
+import {keysFor, yamlEditor, yamlOf} from './yaml-editor.js';
 
 const ID = 'value';
 
@@ -86,7 +97,8 @@ async function controlOf({seen, values, steps}) {
   const place = {seen, field: fieldPathOf(steps)};
   if (typeof value === 'object') {
     const [given] = await Promise.all([yamlOf(place), loadAce()]);
-    const content = yamlEditor(place, {id: ID, name, label: shortLabel(steps), given, lines: 3});
+    const {containers, isKeyList} = keysFor(seen.place.fields.find((field) => field.name === name));
+    const content = yamlEditor(place, {id: ID, name, label: shortLabel(steps), given, lines: 3, containers, isKeyList});
     return {field: {name, type: 'message', example: {}}, content, isYaml: true};
   }
   /** @type {Field | undefined} */
@@ -147,6 +159,7 @@ function open(host, edited, control, opener) {
   const send = async (event) => {
     const shown = submitted(event);
     showProblem(shown, null);
+    showViolations([]);
     try {
       await (hasInput() ? save() : cancel());
     } catch (caught) {
@@ -181,6 +194,7 @@ function open(host, edited, control, opener) {
       </p>
       <output id="field-problem" role="alert"></output>
       <div id="${ID}-violations"></div>
+      <div id="other-violations"></div>
     </form>`,
     host,
   );

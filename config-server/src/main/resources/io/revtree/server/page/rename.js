@@ -1,0 +1,54 @@
+// The form that gives a node another key.
+import {html} from './lit/lit-html.js';
+import {asProblem} from './api.js';
+import {controls, hasInput, input, showProblem, showViolations} from './controls.js';
+import {submitted} from './dom.js';
+import * as edits from './edits.js';
+import * as places from './places.js';
+
+/**
+ * @param {Page} page
+ * @param {Seen} seen
+ */
+export function renameForm(page, seen) {
+  const {path, fields, key: names = []} = seen.place;
+  const key = places.segments(path).at(-1) ?? '';
+  const parts = key.split(',').map(decodeURIComponent);
+  /** @param {string} part */
+  const escaped = (part) => places.segment(part).replaceAll(',', '%2C');
+  /** @type {(name: string, i: number) => unknown} */
+  const row = (name, i) =>
+    html`<tr>
+      <th scope="row"><label for="field-${i}">${name}</label></th>
+      <td>
+        ${input(fields.find((field) => field.name === name) ?? {name, type: 'text', example: '', key: true}, parts[i], `field-${i}`)}
+        <div id="field-${i}-violations"></div>
+      </td>
+    </tr>`;
+  /** @param {Event} event */
+  const send = async (event) => {
+    const shown = submitted(event);
+    showProblem(shown, null);
+    showViolations([]);
+    const typed = controls().map(({value}) => escaped(value));
+    try {
+      const made = hasInput() ? await edits.move(page, seen, typed.join(',')) : {path};
+      if (made) await page.go(places.href(made.path), {discards: true});
+    } catch (problem) {
+      showProblem(shown, asProblem(problem));
+    }
+  };
+  return html`<form class="fields panel rename" @submit=${send}>
+    <table class="fields">
+      <tbody>
+        ${names.map(row)}
+      </tbody>
+    </table>
+    <div id="other-violations"></div>
+    <p class="pager">
+      <button class="main">See the change</button>
+      <button type="button" @click=${() => page.go(places.href(path), {discards: true})}>Cancel</button>
+      <output id="field-problem" role="alert"></output>
+    </p>
+  </form>`;
+}
