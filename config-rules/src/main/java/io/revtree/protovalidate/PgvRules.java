@@ -39,7 +39,10 @@ final class PgvRules {
                 FieldDescriptor same = counterpart(kind, FieldRules.getDescriptor());
                 Message.Builder typed = rules.newBuilderForField(same);
                 addAll((Message) value, typed);
-                rules.setField(same, typed.build());
+                // PGV takes any.required on every message, and Envoy relies on that.
+                if (!typed.getAllFields().isEmpty()) {
+                    rules.setField(same, typed.build());
+                }
             }
         });
         if (rules.getString().hasWellKnownRegex()
