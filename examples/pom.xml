@@ -25,6 +25,10 @@
       <artifactId>config-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>build.buf</groupId>
+      <artifactId>protovalidate</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
       <!-- For the store that is an example, not for those who want the schema. -->
@@ -41,6 +45,11 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-rules</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>

@@ -65,6 +65,10 @@ public class CommandStarts extends SideBySide {
 
     private void warmUp(Path checkout) {
         run(checkout, List.of("demo", store(checkout)));
+        if (Files.exists(checkout.resolve("config-rules"))) {
+            // The demonstration leaves rules on, which an older checkout does not have.
+            run(checkout, List.of("schema", "--no-rules"));
+        }
         int runs = 0;
         // The script makes an archive of classes in the background, which later runs use.
         while (runs++ < WARMUP_RUNS || Files.exists(checkout.resolve("config-cli/target/revtree.jar.jsa.new"))) {

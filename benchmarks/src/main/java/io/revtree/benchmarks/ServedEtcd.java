@@ -81,6 +81,7 @@ public class ServedEtcd extends SideBySide {
         folder = FreshStore.newFolder();
         engine = EngineStore.open(etcd);
         run("demo", folder.resolve("demo").toString());
+        run("schema", "--no-rules", "--store", "rocksdb:" + folder.resolve("demo/store"));
         run("copy", "--from", "rocksdb:" + folder.resolve("demo/store"), "--to", engine.url());
         server = revtree("serve", "--store", engine.url(), "--listen", "127.0.0.1:0", "--no-login")
                 .redirectError(folder.resolve("requests.log").toFile())

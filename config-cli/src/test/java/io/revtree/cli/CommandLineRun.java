@@ -33,7 +33,13 @@ public final class CommandLineRun {
              "notes": [{"text": "first"}, {"text": "second"}]}
             """;
 
-    private static final byte[] NETWORK = compiled("/access/network.proto");
+    /** The example schema without its rules. They would be off, but every command would read their 53 KB of declarations. */
+    static final String NETWORK_SOURCE = resource("/access/network.proto")
+            .replace("import \"buf/validate/validate.proto\";", "")
+            .replaceAll("(?s)option \\(buf\\.validate\\.message\\).*?};", "")
+            .replaceAll(" \\[\\(buf\\.validate\\.field\\).*];", ";");
+
+    private static final byte[] NETWORK = compiled(NETWORK_SOURCE);
 
     private final Path folder;
     private final Map<String, String> environment = new HashMap<>();
@@ -97,11 +103,11 @@ public final class CommandLineRun {
         }
     }
 
-    private static byte[] compiled(String resource) {
+    private static byte[] compiled(String text) {
         try {
             Path source = Files.createTempFile("network", ".proto");
             try {
-                Files.writeString(source, resource(resource));
+                Files.writeString(source, text);
                 return new SchemaFiles(new Protoc(Map.of()))
                         .read(List.of(source), List.of())
                         .toByteArray();

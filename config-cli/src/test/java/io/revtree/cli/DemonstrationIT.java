@@ -44,6 +44,8 @@ class DemonstrationIT {
         for (String output : List.of(shown, again)) {
             assertThat(output.lines().filter(line -> line.startsWith("equal: ")))
                     .hasSize(4);
+            assertThat(output)
+                    .contains("! /devices/onu-07-11 vlan = 5000: ", "/devices/onu-07-11\tadapter\t/adapters/fjord-g5");
         }
         assertThat(run(List.of("ls", "/devices", "--count", "--store", "rocksdb:here/store"))
                         .succeeds()
@@ -114,7 +116,7 @@ class DemonstrationIT {
 
     @Test
     void theCommandsOfTheDemonstrationRunInAShell() throws Exception {
-        String launcher = "revtree() { " + REVTREE + "\"$@\"; }\nset -e\n";
+        String launcher = "revtree() { " + REVTREE + "\"$@\" 2>&1 || echo \"exit $? of $1\"; }\n";
         Files.writeString(
                 folder.resolve("retyped.sh"),
                 shown.lines()
@@ -126,6 +128,8 @@ class DemonstrationIT {
         assertThat(retyped.out())
                 .contains(
                         "~ /devices/onu-07-11 vlan: 13 -> 77", "/flows/30064771073 actions[0].push_vlan: 1007 -> 2007");
+        assertThat(retyped.out().lines().filter(line -> line.startsWith("exit ")))
+                .containsExactly("exit 1 of set", "exit 1 of rm");
     }
 
     private static ProgramRun run(List<String> args) throws IOException, InterruptedException {

@@ -31,7 +31,7 @@ class InitTest {
 
     @Test
     void initCreatesAnEmptyTreeThatContainsItsSchema() throws java.io.IOException {
-        Path schema = revtree.file("network.proto", CommandLineRun.resource("/access/network.proto"));
+        Path schema = revtree.file("network.proto", CommandLineRun.NETWORK_SOURCE);
         String id = revtree.run("init", "--schema", schema.toString(), "--root", "access.Network", "--author", "Ada")
                 .commit();
         Files.delete(schema);

@@ -105,7 +105,7 @@ class UndoTest {
 
     @Test
     void aCommitThatChangedOnlyTheSchemaIsNotPassedOver() {
-        String newer = CommandLineRun.resource("/access/network.proto")
+        String newer = CommandLineRun.NETWORK_SOURCE
                 .replace("message Network {", "message Network { string owner = 99;");
         revtree.run(
                         "schema",

@@ -73,7 +73,7 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .tags(this.tags)
                 .register(registry);
         this.refusals = Counter.builder("revtree.check.refusals")
-                .description("Commits that were refused, because checks reported violations")
+                .description("Commits that were refused, because rules or checks reported violations")
                 .tags(this.tags)
                 .register(registry);
         FunctionCounter.builder("revtree.cache.misses", this, metrics -> metrics.now(RootStatistics::cacheMisses))

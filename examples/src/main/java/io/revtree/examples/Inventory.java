@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.JsonFormat.TypeRegistry;
 import com.google.protobuf.util.Timestamps;
+import io.revtree.Schema;
 import io.revtree.examples.access.Action;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
@@ -67,6 +68,22 @@ public final class Inventory {
      */
     public static Network network() {
         return new Inventory().build();
+    }
+
+    /**
+     * Returns the schema of the network with its rules switched on: those in its file, three references and a unique field. A commit
+     * then needs the artifact {@code config-rules}.
+     *
+     * @return the schema
+     */
+    public static Schema schemaWithRules() {
+        return Schema.builder(Network.getDefaultInstance())
+                .rules()
+                .refersTo("access.Device.adapter", "/adapters")
+                .refersTo("access.Device.parent_id", "/devices")
+                .refersTo("access.LogicalDevice.root_device_id", "/devices")
+                .unique("access.Device.serial_number")
+                .build();
     }
 
     /**

@@ -43,8 +43,10 @@ class ChecksPageTest {
                 }
             }
         };
-        ConfigRoot root =
-                ConfigRoot.builder(store).check(vlans).check(new AdapterCheck()).open(Inventory.network());
+        ConfigRoot root = ConfigRoot.builder(store)
+                .check(vlans)
+                .check(new ParentPortCheck())
+                .open(Inventory.network());
         return root;
     }
 
@@ -54,7 +56,8 @@ class ChecksPageTest {
                 Device.newBuilder()
                         .setId("onu-new")
                         .setVlan(5000)
-                        .setAdapter("onu-g5")
+                        .setParentId("olt-01")
+                        .setParentPortNo(9)
                         .build());
     }
 
@@ -70,12 +73,12 @@ class ChecksPageTest {
     }
 
     @Test
-    void anAdapterInUseCannotBeRemoved() {
+    void aPortInUseCannotBeRemoved() {
         try (ConfigRoot root = open()) {
-            assertThatThrownBy(() -> root.remove("/adapters/olt-xgs"))
+            assertThatThrownBy(() -> root.remove("/devices/olt-01/ports/1"))
                     .isInstanceOfSatisfying(
                             RuleViolationException.class,
-                            refusal -> assertThat(refusal.violationCount()).isEqualTo(20));
+                            refusal -> assertThat(refusal.violationCount()).isEqualTo(7));
         }
     }
 

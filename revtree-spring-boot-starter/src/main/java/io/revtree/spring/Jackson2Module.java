@@ -23,6 +23,7 @@ import io.revtree.FieldPath;
 import io.revtree.FieldValue;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
+import io.revtree.Violation;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class Jackson2Module extends SimpleModule {
         addSerializer(RevisionId.class, ToStringSerializer.instance);
         addSerializer(TransactionId.class, ToStringSerializer.instance);
         setMixInAnnotation(ConfigSnapshot.class, SnapshotAsCommit.class);
+        setMixInAnnotation(Violation.class, WithoutNulls.class);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.revtree.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.revtree.ChangeId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigPath;
@@ -10,14 +12,21 @@ import io.revtree.ConfigRoot;
 import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionId;
 import io.revtree.Violations;
+import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Adapter;
+import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,11 +52,13 @@ import org.springframework.web.server.ResponseStatusException;
 /** A whole application with a web server, as its clients see it. */
 class ApplicationTest {
 
+    private static final String URL = "memory:" + UUID.randomUUID();
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static ConfigurableApplicationContext context;
+    private static KvStore store;
 
     @EnableAutoConfiguration
-    @Import({AdapterController.class, OwnAnswers.class})
+    @Import({AdapterController.class, OwnAnswers.class, ConfigCheckTest.Vlans.class})
     @RestController
     static class Application {
 
@@ -82,6 +93,11 @@ class ApplicationTest {
         @PostMapping("/adapters")
         void addAll(@RequestBody List<Adapter> adapters) {
             root.transactVoid(tx -> adapters.forEach(adapter -> tx.add("/adapters", adapter)));
+        }
+
+        @PostMapping("/devices")
+        void add(@RequestBody Device device) {
+            root.add("/devices", device);
         }
 
         @ConfigCheck("/adapters/*")
@@ -132,11 +148,16 @@ class ApplicationTest {
 
     @BeforeAll
     static void start() {
+        // The tree has rules that the application's own classes do not switch on.
+        store = KvStores.open(URL);
+        ConfigRoot.builder(store, Inventory.schemaWithRules())
+                .create(Network.getDefaultInstance())
+                .close();
         context = SpringApplication.run(
                 Application.class,
                 "--server.port=0",
                 "--server.address=127.0.0.1",
-                "--revtree.url=memory:",
+                "--revtree.url=" + URL,
                 "--revtree.root-type=" + Network.class.getName(),
                 "--management.endpoint.health.show-details=always",
                 "--management.health.cassandra.enabled=false",
@@ -146,6 +167,7 @@ class ApplicationTest {
     @AfterAll
     static void stop() {
         context.close();
+        store.close();
     }
 
     private static HttpResponse<String> send(String method, String path, String body, String... headers)
@@ -208,6 +230,22 @@ class ApplicationTest {
         assertThat(broken.statusCode()).isEqualTo(503);
         assertThat(broken.headers().firstValue("Retry-After")).contains("1");
         assertThat(broken.body()).doesNotContain("10.0.0.1");
+    }
+
+    @Test
+    void violationsOfRulesAndOfChecksAreAnsweredTogetherAndCountedAsOneRefusal() throws Exception {
+        Counter refusals = context.getBean(MeterRegistry.class)
+                .get("revtree.check.refusals")
+                .counter();
+        double before = refusals.count();
+
+        HttpResponse<String> refused = send("POST", "/devices", "{\"id\":\"d\",\"vlan\":5000}");
+
+        assertThat(refused.statusCode()).isEqualTo(422);
+        String manual = Files.readString(Path.of("../docs/spring-boot.md"));
+        int shown = manual.indexOf("\"violations\": [");
+        assertThat(refused.body()).containsIgnoringWhitespaces(manual.substring(shown, manual.indexOf("]", shown) + 1));
+        assertThat(refusals.count()).isEqualTo(before + 1);
     }
 
     @Test

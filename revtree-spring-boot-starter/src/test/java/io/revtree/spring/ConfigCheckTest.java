@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.revtree.CommitCheck;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.ProposedCommit;
 import io.revtree.RuleViolationException;
 import io.revtree.Violation;
 import io.revtree.Violations;
+import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
@@ -90,6 +92,27 @@ class ConfigCheckTest {
             proxies.setBeanNames("vlans");
             return proxies;
         }));
+    }
+
+    static class RootWithRules {
+
+        @Bean
+        ConfigRoot root(KvStore store, List<ConfigObserver> observers, List<ConfigRootCustomizer> customizers) {
+            ConfigRoot.Builder builder =
+                    ConfigRoot.builder(store, Inventory.schemaWithRules()).follow(true);
+            observers.forEach(builder::observer); // the metrics
+            customizers.forEach(customizer -> customizer.customize(builder)); // the checks
+            return builder.open(Network.newBuilder().setName("lab").build());
+        }
+    }
+
+    @Test
+    void anOwnRootDeclaresRulesWhichComeBeforeTheChecks() {
+        application
+                .withUserConfiguration(RootWithRules.class)
+                .withBean(Vlans.class)
+                .run(context -> assertThat(brokenRules(context.getBean(ConfigRoot.class)))
+                        .containsExactly("uint32.lte", "vlan-range"));
     }
 
     static class Forms {

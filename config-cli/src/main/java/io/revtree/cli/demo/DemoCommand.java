@@ -7,6 +7,8 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.TextInput;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Demonstrate the commands on a network of a thousand devices.",
             "The demonstration imports the network into a RocksDB store in a folder, changes it and restores it. A new"
-                    + " process then checks the data on the disk. Each command is printed before it runs. The folder of"
+                    + " process then checks the data on the disk, and rules refuse two mistakes. Each command is printed before it runs. The folder of"
                     + " an earlier demonstration is replaced.",
             "With --page, the network is in memory, and a browser shows it with its history. The command also prints tokens of two other users."
         })
@@ -63,8 +65,8 @@ public final class DemoCommand extends Subcommand {
     }
 
     private static void run(DemoFolder files, DemoShell shell) {
-        shell.say("The first step is a tree with a schema, which the store keeps.");
-        shell.run("init", "--schema", files.schema().toString(), "--root", "access.Network");
+        shell.say("The first step is a tree with a schema and its rules, which the store keeps.");
+        init(files, shell);
         shell.run("import", files.inventory().toString(), "-m", "Import the inventory");
         shell.run("ls", "/");
         same(
@@ -125,7 +127,28 @@ public final class DemoCommand extends Subcommand {
                 json(changed),
                 json(changedAgain));
         same(shell, "the content hashes of main and as-delivered", hash(delivered), hash(head));
+
+        showRules(shell);
         shell.say("To continue, use the store " + files.store() + ". Every command has the option --help.");
+    }
+
+    private static void init(DemoFolder files, DemoShell shell) {
+        List<String> init = new ArrayList<>(List.of("init", "--schema", files.schema().toString(), "--root", "access.Network", "--rules"));
+        NetworkRules.REFERENCES.forEach((field, container) -> init.addAll(List.of("--refers-to", field + "=" + container)));
+        init.addAll(List.of("--unique", NetworkRules.UNIQUE));
+        shell.run(init.toArray(String[]::new));
+    }
+
+    private static void showRules(DemoShell shell) {
+        shell.say("The rules of the schema bind every writer.");
+        shell.runRefused("set", "/devices/onu-07-11", "vlan=5000", "adapter=onu-g5");
+
+        shell.say("A node that others refer to cannot be removed. It can move, and its references follow.");
+        shell.run("add", "/adapters", "id=onu-g5");
+        shell.run("set", "/devices/onu-07-11", "adapter=onu-g5");
+        shell.runRefused("rm", "/adapters/onu-g5");
+        shell.run("mv", "/adapters/onu-g5", "/adapters/fjord-g5");
+        shell.run("refs", "/adapters/fjord-g5");
     }
 
     private static Object json(String text) {

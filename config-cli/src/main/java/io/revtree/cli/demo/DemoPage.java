@@ -110,10 +110,13 @@ final class DemoPage {
 
     private ConfigRoot network(KvStore store) throws IOException {
         FileDescriptorSet files = compiled();
-        Schema schema = Schema.builder(files, "access.Network")
+        Schema.Builder builder = Schema.builder(files, "access.Network")
                 .anyTypes(files)
                 .deepMerge()
-                .build();
+                .rules()
+                .unique(NetworkRules.UNIQUE);
+        NetworkRules.REFERENCES.forEach(builder::refersTo);
+        Schema schema = builder.build();
         JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
         InstantSource past = () -> Instant.now().minus(age);
         age = Duration.ofDays(40);

@@ -23,6 +23,7 @@ final class DemoShell {
 
     private static final long PROCESS_SECONDS_MAX = 120;
     private static final int SHOWN_LINES_MAX = 16;
+    private static final int REFUSED = 1;
 
     private final Program program;
     private final Terminal terminal;
@@ -55,7 +56,15 @@ final class DemoShell {
         type(args);
         ByteArrayOutputStream results = new ByteArrayOutputStream();
         int code = program.run(terminal.with(results, terminal.environment()), args);
-        return show(results.toString(StandardCharsets.UTF_8), code);
+        return show(results.toString(StandardCharsets.UTF_8), code, 0);
+    }
+
+    /** Runs a command that the tree must refuse, and prints its error below its results. */
+    void runRefused(String... args) {
+        type(args);
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        int code = program.run(new Terminal(terminal.in(), printed, printed, terminal.environment()), args);
+        String unused = show(printed.toString(StandardCharsets.UTF_8), code, REFUSED);
     }
 
     /** Runs a command in a new process, which shares only the files with this one. */
@@ -73,7 +82,7 @@ final class DemoShell {
                 if (!process.waitFor(PROCESS_SECONDS_MAX, TimeUnit.SECONDS)) {
                     throw new CommandFault("the new process did not end within " + PROCESS_SECONDS_MAX + " s");
                 }
-                return show(new String(results, StandardCharsets.UTF_8), process.exitValue());
+                return show(new String(results, StandardCharsets.UTF_8), process.exitValue(), 0);
             } finally {
                 process.destroyForcibly();
             }
@@ -92,14 +101,14 @@ final class DemoShell {
         out.flush();
     }
 
-    private String show(String results, int code) {
+    private String show(String results, int code, int expectedCode) {
         List<String> lines = results.lines().toList();
         lines.stream().limit(SHOWN_LINES_MAX).forEach(out::line);
         if (lines.size() > SHOWN_LINES_MAX) {
             out.line("… and " + (lines.size() - SHOWN_LINES_MAX) + " more lines");
         }
         out.flush();
-        if (code != 0) {
+        if (code != expectedCode) {
             throw new CommandFault("the demonstration stops because the last command ended with exit code " + code);
         }
         return results;
