@@ -23,10 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Malformed objects with correct ids, as an attacker with write access to the store could leave them. */
 class HostileObjectsTest {
@@ -40,8 +41,12 @@ class HostileObjectsTest {
 
     private final Map<BlobId, byte[]> objects = new HashMap<>();
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Rounds.of(4));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void readingAnyForgedObjectReturnsAResultOrReportsDamage(long seed) {
         Random random = new Random(seed);
         int damaged = 0;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LateRequestsTest {
 
     /** Seeds with different delays, many of them until the end. */
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Rounds.of(100);
 
     @Test
     void aLateRequestDoesNotRestoreADeletedTag() {

@@ -8,6 +8,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.CorruptObjectException;
 import io.revtree.Registration;
 import io.revtree.Retention;
+import io.revtree.Rounds;
 import io.revtree.Verification;
 import io.revtree.VerifyFault;
 import io.revtree.object.ObjectKind;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
  */
 class DamageTest {
 
-    private static final int SAMPLES = Integer.getInteger("revtree.faults", 20);
+    private static final int SAMPLES = Integer.getInteger("revtree.faults", Rounds.of(20));
 
     private final long seed = Long.getLong("revtree.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);

@@ -12,6 +12,7 @@ import io.revtree.FoundNode;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.Rounds;
 import io.revtree.UnreadableTreeException;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.StoredObject;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.Test;
  */
 class HostileBytesTest {
 
-    private static final int FAULTS = Integer.getInteger("revtree.faults", 300);
+    private static final int FAULTS = Integer.getInteger("revtree.faults", Rounds.of(300));
 
     private final long seed = Long.getLong("revtree.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);

@@ -16,6 +16,7 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.Rounds;
 import io.revtree.object.ObjectReader;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
@@ -46,7 +47,7 @@ class PruningTest extends TreeTestBase {
     private static final long PATIENCE_SECONDS = 60;
 
     /** On such an engine, each round waits for that difference. */
-    private static final int ROUNDS = Integer.getInteger("revtree.prune.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("revtree.prune.rounds", Rounds.of(20));
 
     /** Large enough to be an object of its own. */
     private static Adapter large(String id, String version) {

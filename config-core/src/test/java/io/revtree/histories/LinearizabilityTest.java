@@ -6,6 +6,7 @@ import com.google.protobuf.FieldMask;
 import io.revtree.ConfigRoot;
 import io.revtree.ContentionException;
 import io.revtree.MergeConflictException;
+import io.revtree.Rounds;
 import io.revtree.behaviours.TestStore;
 import io.revtree.histories.Linearization.Operation;
 import io.revtree.sample.Adapter;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LinearizabilityTest {
 
     private static final long FIRST_SEED = Long.getLong("revtree.seed", 1);
-    private static final int SEEDS = Integer.getInteger("revtree.histories", 1) * 10;
+    private static final int SEEDS = Integer.getInteger("revtree.histories", 1) * Rounds.of(10);
     private static final int REGISTERS = 3;
     private static final int THREADS = 4;
     private static final int OPERATIONS = 20;

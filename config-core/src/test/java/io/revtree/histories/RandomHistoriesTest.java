@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.MergePolicy;
+import io.revtree.Rounds;
 import io.revtree.behaviours.TestStore;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
@@ -36,7 +37,7 @@ class RandomHistoriesTest {
 
     private static final long FIRST_SEED = Long.getLong("revtree.seed", 1);
     private static final int SEEDS = Integer.getInteger("revtree.histories", 1);
-    private static final int ATTEMPTS = 200;
+    private static final int ATTEMPTS = Rounds.of(400);
     private static final Duration POLL = Duration.ofMillis(20);
 
     /** Longer than any commit of a hook takes. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Rounds;
 import io.revtree.behaviours.TestStore;
 import io.revtree.refs.WriterQueueRef;
 import io.revtree.sample.Voltha;
@@ -35,7 +36,7 @@ class WriterProcessesTest {
     private static final int ROUNDS = Integer.getInteger("revtree.histories", 1);
     private static final int PROCESSES = 4;
     private static final int THREADS = 2;
-    private static final int ATTEMPTS = 60;
+    private static final int ATTEMPTS = Rounds.of(120);
 
     @Parameter
     @SuppressWarnings("NullAway.Init")

@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Rounds;
 import io.revtree.refs.WriterQueueRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreMoment;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", 1_000);
+    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(1_000));
 
     /** Time limit of the long test on a busy machine, unless the number of seeds is set. */
     private static final Duration TIME_MAX =
@@ -37,7 +38,7 @@ class SimulationTest {
     private static final @Nullable Long SEED = Long.getLong("revtree.sim.seed");
     private static final int RUNS_AT_ONCE = Math.min(4, Runtime.getRuntime().availableProcessors());
     private static final int TOLD_MAX = 5;
-    private static final int REPLAYED = 20;
+    private static final int REPLAYED = Rounds.of(20);
     private static final int FOUND_WITHIN = 400;
 
     @Test

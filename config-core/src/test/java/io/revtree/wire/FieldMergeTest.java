@@ -6,15 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.MergeChoice;
+import io.revtree.Rounds;
 import io.revtree.sample.Everything;
 import io.revtree.sample.old.Old;
 import io.revtree.schema.NodeType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Merged messages have the same canonical form as messages written at once. */
 class FieldMergeTest {
@@ -35,8 +37,12 @@ class FieldMergeTest {
         assertThat(merge(base, theirs, ours).own()).isEqualTo(own(both));
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Rounds.of(4));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @MethodSource("seeds")
     void mergedMessagesAreCanonicalAndTheSameInBothDirections(long seed) {
         for (Message prototype : new Message[] {Everything.getDefaultInstance(), Old.getDefaultInstance()}) {
             NodeType type = type(prototype);
@@ -63,7 +69,7 @@ class FieldMergeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @MethodSource("seeds")
     void withSeveralBasesTheResultIsWhatTheMergesWithEachBaseAgreeOn(long seed) {
         for (Message prototype : new Message[] {Everything.getDefaultInstance(), Old.getDefaultInstance()}) {
             NodeType type = type(prototype);

@@ -341,7 +341,8 @@ class YamlTest {
                   installed: 2026-01-31T12:00:00Z
                 """;
         String pieces = "{}[]\",:0.-?|>&*!%'\\ \n\t\r\u0000\u00a0\uD800\u2028#~<=@`xU";
-        for (long seed = 0; seed < 20_000; seed++) {
+        int seeds = Boolean.getBoolean("revtree.long") ? 20_000 : 5_000;
+        for (long seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
             StringBuilder damaged = new StringBuilder(whole);
             for (int times = 1 + random.nextInt(3); times > 0; times--) {

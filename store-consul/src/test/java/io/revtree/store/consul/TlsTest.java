@@ -32,6 +32,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,15 +44,19 @@ class TlsTest {
     private static final char[] PASSWORD = "password".toCharArray();
 
     @TempDir
-    Path folder;
+    static Path folder;
 
     private HttpsServer server;
 
-    /** A server that trusts the certificate of "client" only, and whose own is for 127.0.0.1. */
-    @BeforeEach
-    void start() throws GeneralSecurityException, IOException, InterruptedException {
+    @BeforeAll
+    static void makeCertificates() throws GeneralSecurityException, IOException, InterruptedException {
         makePem("server", "RSA");
         makePem("client", "EC");
+    }
+
+    /** A server that trusts the certificate of "client" only, and whose own is for 127.0.0.1. */
+    @BeforeEach
+    void start() throws GeneralSecurityException, IOException {
         SSLContext context = SSLContext.getInstance("TLS");
         KeyManagerFactory identity = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         identity.init(keys("server"), PASSWORD);
@@ -150,7 +155,7 @@ class TlsTest {
                 .hasMessageContaining("in the client");
     }
 
-    private void makePem(String name, String algorithm)
+    private static void makePem(String name, String algorithm)
             throws IOException, InterruptedException, GeneralSecurityException {
         Process keytool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
@@ -184,7 +189,7 @@ class TlsTest {
                 pem("PRIVATE KEY", keys.getKey(name, PASSWORD).getEncoded()));
     }
 
-    private KeyStore keys(String name) throws IOException, GeneralSecurityException {
+    private static KeyStore keys(String name) throws IOException, GeneralSecurityException {
         KeyStore keys = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(folder.resolve(name + ".p12"))) {
             keys.load(in, PASSWORD);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("After its writer was killed at a random time, a store")
 class KilledWriterTest {
 
-    private static final int KILLS = Integer.getInteger("revtree.kills", 10);
+    private static final int KILLS = Integer.getInteger("revtree.kills", Boolean.getBoolean("revtree.long") ? 10 : 4);
     private static final int REPORTS_MAX = 400;
     private static final int CREATION_MILLIS_MIN = 100;
     private static final int OPENING_MILLIS_MAX = 600;
