@@ -168,7 +168,8 @@
     <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</test.jvm.brief>
     <!-- For tests that need that compiler. With its usual inlining, compiling takes half of their processor time. -->
     <test.jvm.optimized>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50</test.jvm.optimized>
-    <test.jvm>-Xmx1g ${test.jvm.brief} ${test.jvm.native} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm>
+    <test.jvm.base>-Xmx1g ${test.jvm.native} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
+    <test.jvm>${test.jvm.base} ${test.jvm.brief}</test.jvm>
   </properties>
 
   <dependencyManagement>

@@ -17,8 +17,6 @@
   <properties>
     <!-- The tests of this module take the longest. Two JVMs share their classes. -->
     <forkCount>2</forkCount>
-    <!-- Tests of threads and of memory need the compiler and the garbage collector that applications have. -->
-    <test.jvm.brief>${test.jvm.optimized}</test.jvm.brief>
   </properties>
 
   <dependencies>

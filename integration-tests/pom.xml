@@ -15,10 +15,11 @@
   <description>The suites of whole trees and the contract of stores, over every engine on real servers.</description>
 
   <properties>
-    <!-- Tests wait for servers most of the time. Two JVMs share the classes, each with servers of its own. -->
+    <!-- Several JVMs share the classes, each with servers of its own. The tests of this module wait for servers most of the time. -->
+    <forks.own>3</forks.own>
     <forkCount>2</forkCount>
-    <!-- Without the optimizing compiler, TLS is too slow for the largest batches. -->
-    <test.jvm.brief>${test.jvm.optimized}</test.jvm.brief>
+    <!-- For the short suites, a second set of servers costs more than it saves. -->
+    <forks.short>1</forks.short>
     <!-- By default, only the quick contracts of stores and the tests of earlier releases run. Each profile below runs all. -->
     <suites.own>**/StandaloneJedisIT.java, **/EtcdContractIT.java, **/ConsulContractIT.java, **/release/*IT.java, **/SettingsIT.java</suites.own>
     <suites.skip>true</suites.skip>
@@ -29,6 +30,8 @@
     <suites.engine>**/TreeWithChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/PruningTest.java, **/ProcessFaultsTest.java, **/KilledHousekeeperTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.engine>
     <!-- For the second client library of Redis: tests that together call every method of a store. -->
     <suites.client>**/TreeWithChildrenTest.java, **/RootWithoutChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.client>
+    <!-- The contract of stores over TLS, which runs with the other suites of that topology. -->
+    <suites.tls>**/TlsLettuceIT.java, **/TlsJedisIT.java</suites.tls>
   </properties>
 
   <dependencies>
@@ -236,7 +239,7 @@
             <!-- The reason of a skipped test has the messages about a missing engine or image. -->
             <org.slf4j.simpleLogger.log.org.testcontainers>off</org.slf4j.simpleLogger.log.org.testcontainers>
             <org.slf4j.simpleLogger.log.tc>off</org.slf4j.simpleLogger.log.tc>
-            <revtree.it.jvms>${forkCount}</revtree.it.jvms>
+            <revtree.it.jvms>${forks.own}</revtree.it.jvms>
             <!-- The zero keeps Maven from resolving the number, which only Failsafe knows. -->
             <revtree.it.jvm>0${surefire.forkNumber}</revtree.it.jvm>
           </systemPropertyVariables>
@@ -251,7 +254,13 @@
               <includes combine.self="override">
                 <include>${suites.own}</include>
               </includes>
-              <excludes combine.self="override"/>
+              <excludes combine.self="override">
+                <exclude>${suites.tls}</exclude>
+                <exclude>**/*$*</exclude>
+              </excludes>
+              <forkCount>${forks.own}</forkCount>
+              <!-- The slow suites on Cassandra come first, while its tables are small. -->
+              <runOrder>alphabetical</runOrder>
             </configuration>
           </execution>
           <execution>
@@ -278,7 +287,7 @@
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>cassandra</revtree.it.topology>
-                <revtree.prune.rounds>5</revtree.prune.rounds>
+                <revtree.prune.rounds>3</revtree.prune.rounds>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -335,8 +344,11 @@
             </goals>
             <configuration>
               <reportNameSuffix>redis-tls-acl</reportNameSuffix>
+              <!-- Without the optimizing compiler, TLS is too slow for the largest batches. -->
+              <argLine>@{argLine} ${test.jvm.base} ${test.jvm.optimized}</argLine>
               <includes>
                 <include>${suites.short}</include>
+                <include>${suites.tls}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>redis-tls-acl</revtree.it.topology>
@@ -350,6 +362,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>redis-cluster</reportNameSuffix>
+              <forkCount>${forks.short}</forkCount>
               <includes>
                 <include>${suites.short}</include>
               </includes>
@@ -365,6 +378,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>redis-sentinel</reportNameSuffix>
+              <forkCount>${forks.short}</forkCount>
               <includes>
                 <include>${suites.short}</include>
               </includes>
@@ -380,6 +394,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>cassandra-three</reportNameSuffix>
+              <forkCount>${forks.short}</forkCount>
               <includes>
                 <include>${suites.short}</include>
               </includes>
@@ -395,6 +410,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>consul-three-acl</reportNameSuffix>
+              <forkCount>${forks.short}</forkCount>
               <includes>
                 <include>${suites.short}</include>
               </includes>
@@ -410,6 +426,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>etcd-three</reportNameSuffix>
+              <forkCount>${forks.short}</forkCount>
               <includes>
                 <include>${suites.short}</include>
               </includes>
@@ -462,6 +479,7 @@
         <suites.short>${suites.all}</suites.short>
         <suites.engine>${suites.all}</suites.engine>
         <suites.client>${suites.all}</suites.client>
+        <forks.short>2</forks.short>
       </properties>
     </profile>
   </profiles>

@@ -30,6 +30,9 @@ public final class BusyTree implements AutoCloseable {
     private static final int SOME = 3;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
+    /** Pause of the other threads, which would otherwise take the processors from the servers. */
+    private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final String url;
     private final KvStore store;
     private final ConfigRoot shared;
@@ -48,7 +51,7 @@ public final class BusyTree implements AutoCloseable {
             String name = "writer-" + i;
             start(name, done -> write(name, done));
         }
-        start("reader", done -> read(done, 0));
+        start("reader", done -> read(done, SHORT_PAUSE_NANOS));
         start("pausing-reader", done -> read(done, PAUSE_NANOS));
     }
 
@@ -77,6 +80,7 @@ public final class BusyTree implements AutoCloseable {
             } catch (ConfigException | StoreException e) {
                 // The commit may have landed or not.
             }
+            LockSupport.parkNanos(SHORT_PAUSE_NANOS);
         }
     }
 

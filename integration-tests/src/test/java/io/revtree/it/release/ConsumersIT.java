@@ -3,11 +3,13 @@ package io.revtree.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,12 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Projects of users, which have only the published artifacts. {@code -Drevtree.it.repository} names the folder that
- * {@code mvn deploy} has filled.
+ * {@code mvn deploy} has filled. The tests wait while the file {@code FOLDER.pending} exists.
  */
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class ConsumersIT {
 
     private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "consumers");
@@ -40,6 +44,8 @@ class ConsumersIT {
         assumeThat(repository)
                 .as("-Drevtree.it.repository=FOLDER, which mvn deploy has filled")
                 .isNotNull();
+        Path pending = Path.of(repository + ".pending");
+        Eventually.holds("the publishing has ended", Duration.ofMinutes(MINUTES), () -> Files.notExists(pending));
         return Path.of(Objects.requireNonNull(repository)).toAbsolutePath();
     }
 

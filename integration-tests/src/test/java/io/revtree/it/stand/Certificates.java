@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
@@ -40,33 +41,47 @@ record Certificates(String authority, String server, String key, String client, 
     static final String PASSWORD = "changeit";
 
     private static final int KEYTOOL_SECONDS = 60;
+    private static final Path FOLDER = Path.of(System.getProperty("basedir", "."), "target", "certificates");
 
-    /** Certificates of all servers of this JVM. Making them takes longer than starting most servers. */
-    static final Certificates OF_SERVERS = make();
+    /** Certificates of all servers. */
+    static final Certificates OF_SERVERS = named("servers");
 
-    static Certificates make() {
+    /**
+     * Returns the certificates of a name; each name has an authority of its own. All JVMs of a build share them, because
+     * making them takes longer than starting most servers.
+     */
+    static Certificates named(String name) {
         try {
-            Path folder = Files.createTempDirectory("revtree-certificates-");
-            try {
-                Path store = folder.resolve("keys.p12");
-                keytool(store, "authority", "-ext", "bc:c");
-                keytool(store, "server", "-signer", "authority", "-ext", "san=dns:localhost,ip:127.0.0.1");
-                keytool(store, "client", "-signer", "authority");
-                KeyStore keys = KeyStore.getInstance("PKCS12");
-                try (InputStream in = Files.newInputStream(store)) {
-                    keys.load(in, PASSWORD.toCharArray());
-                }
-                return new Certificates(
-                        certificate(keys, "authority"),
-                        certificate(keys, "server"),
-                        key(keys, "server"),
-                        certificate(keys, "client"),
-                        key(keys, "client"));
-            } finally {
-                Processes.delete(folder);
+            Path store = FOLDER.resolve(name + ".p12");
+            if (Files.notExists(store)) {
+                make(store);
             }
+            KeyStore keys = KeyStore.getInstance("PKCS12");
+            try (InputStream in = Files.newInputStream(store)) {
+                keys.load(in, PASSWORD.toCharArray());
+            }
+            return new Certificates(
+                    certificate(keys, "authority"),
+                    certificate(keys, "server"),
+                    key(keys, "server"),
+                    certificate(keys, "client"),
+                    key(keys, "client"));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("certificates cannot be made", e);
+        }
+    }
+
+    /** Makes a key store, which other JVMs read as soon as it exists. */
+    private static void make(Path store) throws IOException {
+        Path folder = Files.createTempDirectory(Files.createDirectories(FOLDER), "unfinished-");
+        try {
+            Path unfinished = folder.resolve("keys.p12");
+            keytool(unfinished, "authority", "-ext", "bc:c");
+            keytool(unfinished, "server", "-signer", "authority", "-ext", "san=dns:localhost,ip:127.0.0.1");
+            keytool(unfinished, "client", "-signer", "authority");
+            Files.move(unfinished, store, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Processes.delete(folder);
         }
     }
 
@@ -74,7 +89,7 @@ record Certificates(String authority, String server, String key, String client, 
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
         command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
-        command.addAll(List.of("-alias", alias, "-dname", "CN=" + alias, "-validity", "30"));
+        command.addAll(List.of("-alias", alias, "-dname", "CN=" + alias, "-validity", "3650"));
         command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));
         command.add("-J-XX:TieredStopAtLevel=1");
         command.addAll(List.of(more));

@@ -10,6 +10,9 @@ public final class Eventually {
     /** Default timeout, long enough for servers to start on a busy machine. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    private static final long PAUSE_NANOS_MIN = 5_000_000;
+    private static final long PAUSE_NANOS_MAX = 100_000_000;
+
     private Eventually() {}
 
     /**
@@ -22,7 +25,8 @@ public final class Eventually {
 
     /** Like the other method, with a timeout. */
     public static void holds(String what, Duration patience, Callable<Boolean> condition) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long began = System.nanoTime();
+        long deadline = began + patience.toNanos();
         Throwable last = null;
         while (System.nanoTime() < deadline) {
             try {
@@ -33,7 +37,8 @@ public final class Eventually {
             } catch (Exception | AssertionError e) {
                 last = e;
             }
-            LockSupport.parkNanos(5_000_000);
+            // The pause grows, because frequent checks take the processors from a server that is starting.
+            LockSupport.parkNanos(Math.min(PAUSE_NANOS_MIN + (System.nanoTime() - began) / 20, PAUSE_NANOS_MAX));
         }
         throw new AssertionError("waited " + patience + " until " + what, last);
     }

@@ -38,7 +38,8 @@ public final class TlsFront implements AutoCloseable {
     private final List<Entry> entries = new ArrayList<>();
     private final Set<Line> lines = ConcurrentHashMap.newKeySet();
     private final Map<Server, Server> successors = new ConcurrentHashMap<>();
-    private Certificates certificates = Certificates.make();
+    private int renewals;
+    private Certificates certificates = Certificates.named("front-0");
     private volatile boolean ended;
 
     /** A port that leads to a server. */
@@ -101,7 +102,7 @@ public final class TlsFront implements AutoCloseable {
      * @param inBetween waits until handshakes with the old certificates have ended
      */
     public void renewCertificates(Runnable inBetween) {
-        Certificates next = Certificates.make();
+        Certificates next = Certificates.named("front-" + ++renewals);
         try {
             Files.writeString(folder.resolve("ca.crt"), certificates.authority() + next.authority());
             write(next, certificates.authority() + next.authority());

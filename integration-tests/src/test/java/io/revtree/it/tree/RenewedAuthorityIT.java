@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -36,7 +37,7 @@ class RenewedAuthorityIT {
     @CsvSource({"REDIS, rediss", "ETCD, etcds", "CONSUL, consuls"})
     @DisplayName("are unavailable to an open store until its file has the authority")
     void areUnavailableUntilTheFileIsRenewed(Topology topology, String scheme, @TempDir Path folder)
-            throws IOException {
+            throws IOException, InterruptedException {
         Servers servers = Stand.shared(topology);
         assumeFalse(servers.nodes().isEmpty(), "the servers are the user's own, and have no front for TLS");
         try (TlsFront front = new TlsFront(servers.nodes())) {
@@ -50,6 +51,8 @@ class RenewedAuthorityIT {
                         () -> store.compareAndSetRef(REF, null, bytes("one"))
                                 || Arrays.equals(store.readRef(REF), bytes("one")));
                 front.renewCertificates(() -> {});
+                // A resumed TLS session has the old certificate, and can be resumed for a second.
+                TimeUnit.SECONDS.sleep(2);
                 front.closeConnections();
 
                 AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();

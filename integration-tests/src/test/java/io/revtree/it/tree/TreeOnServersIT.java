@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.Rounds;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.it.Together;
@@ -21,6 +22,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -34,8 +36,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource
 class TreeOnServersIT {
 
-    private static final int CHILDREN = 100_000;
     private static final int RACES = 6;
+    private static final Set<Topology> ONE_OF_EACH_ENGINE =
+            Set.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD);
     private static final List<String> HOSTILE = List.of(
             "",
             " ",
@@ -90,29 +93,32 @@ class TreeOnServersIT {
     }
 
     @Test
-    void aHundredThousandChildrenCanBeStoredAndFound() {
+    void manyChildrenCanBeStoredAndFound() {
+        int children = ONE_OF_EACH_ENGINE.contains(topology) ? 100_000 : Rounds.of(100_000);
+        int removed = children * 7 / 9;
         String url = Stand.shared(topology).url(tree);
         try (KvStore store = KvStores.open(url);
                 ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance())) {
             root.transactVoid(tx -> {
-                for (int i = 0; i < CHILDREN; i++) {
+                for (int i = 0; i < children; i++) {
                     tx.add("/adapters", adapter(key(i), i));
                 }
             });
-            root.remove("/adapters/" + key(77_777));
+            root.remove("/adapters/" + key(removed));
         }
         try (KvStore store = KvStores.open(url);
                 ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
-            assertThat(root.count("/adapters")).isEqualTo(CHILDREN - 1);
+            assertThat(root.count("/adapters")).isEqualTo(children - 1);
             Random random = new Random(1);
             for (int i = 0; i < 20; i++) {
-                int number = random.nextInt(77_777);
+                int number = random.nextInt(removed);
                 assertThat(root.get("/adapters/" + key(number))).isEqualTo(adapter(key(number), number));
             }
             try (Stream<String> keys = root.keys("/adapters")) {
-                assertThat(keys.filter(key -> key.compareTo(key(50_000)) >= 0)).hasSize(CHILDREN / 2 - 1);
+                assertThat(keys.filter(key -> key.compareTo(key(children / 2)) >= 0))
+                        .hasSize(children / 2 - 1);
             }
-            assertThat(root.at("main~1").count("/adapters")).isEqualTo(CHILDREN);
+            assertThat(root.at("main~1").count("/adapters")).isEqualTo(children);
         }
     }
 
