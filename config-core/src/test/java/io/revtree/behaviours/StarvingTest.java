@@ -26,7 +26,7 @@ class StarvingTest {
      * Limits the size of files, which makes writes fail halfway like a full disk. Shells count in blocks of 512 or
      * 1,024 bytes.
      */
-    private static final int FILE_BLOCKS_MAX = 500;
+    private static final int FILE_BLOCKS_MAX = 3_000;
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(1_000));
+    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", 1_000);
 
     /** Time limit of the long test on a busy machine, unless the number of seeds is set. */
     private static final Duration TIME_MAX =
