@@ -114,7 +114,11 @@ final class Answers {
         return conflict.get(side + "_value") instanceof JsonObject value ? text(value, "json") : "unset";
     }
 
-    private static String violation(JsonObject violation) {
+    static String reference(JsonObject reference) {
+        return place(reference) + " " + text(reference, "target");
+    }
+
+    static String violation(JsonObject violation) {
         return "! " + place(violation) + (violation.has("value") ? " = " + text(violation, "value") : "") + ": "
                 + text(violation, "message") + " (" + text(violation, "rule") + ")";
     }

@@ -58,6 +58,12 @@ interface Door {
     /** Returns for each field of a node the commit that set it. */
     Map<String, String> blame(String path, String revision);
 
+    /** Returns all violations of the tree's rules in a state. */
+    List<String> check(String revision);
+
+    /** Returns the references to a place, each as in {@code /ports/a profile /profiles/gold}. */
+    List<String> references(String path, String revision);
+
     Outcome write(Write write);
 
     /** Returns the tags or the branches with their commits. */

@@ -112,6 +112,20 @@ final class GrpcDoor implements Door {
     }
 
     @Override
+    public List<String> check(String revision) {
+        return stream("Check", Map.of("at", revision), revision)
+                .map(Answers::violation)
+                .toList();
+    }
+
+    @Override
+    public List<String> references(String path, String revision) {
+        return stream("ListReferences", Map.of("path", path, "at", revision), revision)
+                .map(Answers::reference)
+                .toList();
+    }
+
+    @Override
     public Outcome write(Write write) {
         Map<String, Object> request = new HashMap<>();
         List<String> choices = new ArrayList<>();
@@ -126,7 +140,7 @@ final class GrpcDoor implements Door {
         request.put("dry_run", write.isDryRun());
         request.putAll(arguments(write));
         String method = switch (write.verb()) {
-            case PATCH, ADD, REPLACE, REMOVE -> "Commit";
+            case PATCH, ADD, REPLACE, REMOVE, MOVE -> "Commit";
             case RESTORE -> "Restore";
             case UNDO -> "Undo";
             case MERGE -> "Merge";
@@ -143,13 +157,14 @@ final class GrpcDoor implements Door {
             case ADD -> edit(write, "add", node(write));
             case REPLACE -> edit(write, "put_all", node(write));
             case REMOVE -> edit(write, "remove", new JsonObject());
+            case MOVE -> edit(write, "move_to", write.value());
             case RESTORE -> Map.of("path", write.path(), "rev", write.revision());
             case UNDO -> Map.of("path", write.path());
             case MERGE, REVERT, CHERRY_PICK -> Map.of("rev", write.revision());
         };
     }
 
-    private static Map<String, Object> edit(Write write, String name, JsonObject value) {
+    private static Map<String, Object> edit(Write write, String name, JsonElement value) {
         return Map.of("edits", List.of(Map.<String, Object>of("path", write.path(), name, value)));
     }
 

@@ -5,6 +5,7 @@ import static io.revtree.scenarios.Answers.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
@@ -76,6 +77,18 @@ record HttpDoor(URI server, String token) implements Door {
     }
 
     @Override
+    public List<String> check(String revision) {
+        return Answers.lines(read("/v1/violations" + query(and("at", revision))));
+    }
+
+    @Override
+    public List<String> references(String path, String revision) {
+        return list(read("/v1/references" + query(and("path", path) + and("at", revision))), "to")
+                .map(Answers::reference)
+                .toList();
+    }
+
+    @Override
     public Outcome write(Write write) {
         String options = write.options().stream()
                         .map(option -> and(option.getKey(), option.getValue()))
@@ -89,6 +102,7 @@ record HttpDoor(URI server, String token) implements Door {
             case ADD -> json(send("POST", node, write.value()));
             case REPLACE -> json(send("PUT", node + and("depth", "all"), write.value()));
             case REMOVE -> json(send("DELETE", node));
+            case MOVE -> json(send("POST", "/v1/commits" + query(options), move(write)));
             case RESTORE -> json(send("POST", "/v1/restore" + place + revision));
             case UNDO -> json(send("POST", "/v1/undo" + place));
             case MERGE -> json(send("POST", "/v1/merge" + query(options + revision)));
@@ -96,6 +110,12 @@ record HttpDoor(URI server, String token) implements Door {
             case CHERRY_PICK -> json(send("POST", "/v1/cherry-pick" + query(options + revision)));
         };
         return Answers.outcome(answer, answer);
+    }
+
+    private static JsonElement move(Write write) {
+        Map<String, String> edit =
+                Map.of("op", "move", "path", write.path(), "to", write.value().getAsString());
+        return new Gson().toJsonTree(Map.of("edits", List.of(edit)));
     }
 
     @Override
@@ -133,7 +153,7 @@ record HttpDoor(URI server, String token) implements Door {
                 .flatMap(page -> list(page, member));
     }
 
-    private JsonObject read(String target) {
+    JsonObject read(String target) {
         return json(send("GET", target));
     }
 

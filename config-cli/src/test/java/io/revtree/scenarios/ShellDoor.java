@@ -65,9 +65,28 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
     }
 
     @Override
+    public List<String> check(String revision) {
+        Result printed = shell.run("check", "--at", revision);
+        if (printed.out().isEmpty()) {
+            succeeded(printed);
+        } else {
+            assertThat(printed.code()).as(printed.command()).isEqualTo(1);
+        }
+        return printed.out().lines().toList();
+    }
+
+    @Override
+    public List<String> references(String path, String revision) {
+        return lines("refs", path, "--at", revision)
+                .map(line -> line.replace('\t', ' '))
+                .toList();
+    }
+
+    @Override
     public Outcome write(Write write) {
         List<String> words = new ArrayList<>(command(write));
-        write.options().forEach(option -> words.add("--" + option.getKey() + "=" + option.getValue()));
+        write.options()
+                .forEach(option -> words.add("--" + option.getKey().replace('_', '-') + "=" + option.getValue()));
         if (write.isDryRun()) {
             words.add("--dry-run");
         }
@@ -91,6 +110,7 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
             case ADD -> List.of("add", write.path());
             case REPLACE -> List.of("import", "-", write.path());
             case REMOVE -> List.of("rm", write.path());
+            case MOVE -> List.of("mv", write.path(), write.value().getAsString());
             case RESTORE -> List.of("restore", write.path(), write.revision());
             case UNDO -> List.of("undo", write.path());
             case MERGE -> List.of("merge", write.revision());

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShellParityTest {
 
     private static final List<String> SCRIPTS =
-            List.of("reading", "writing", "merging", "values", "schemas", "pruned", "large");
+            List.of("reading", "writing", "merging", "values", "schemas", "pruned", "large", "rules");
 
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
@@ -88,7 +88,7 @@ class ShellParityTest {
             "--expect");
 
     /** The options that many commands have from one place, so that a line with any of these commands covers them. */
-    private static final Set<String> SHARED_OPTIONS = Set.of("--color", "--branch", "--message");
+    private static final Set<String> SHARED_OPTIONS = Set.of("--color", "--branch", "--message", "--ignore-rules");
 
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final String EDITOR = "sed -i s/Optics/Edited/";
@@ -99,7 +99,8 @@ class ShellParityTest {
     @TempDir
     private Path folder;
 
-    private final Stage stage = STAGES.next(UnaryOperator.identity());
+    private Stage stage = STAGES.next(UnaryOperator.identity());
+    private String caller = "anna";
     private final Map<String, String> inputs = new TreeMap<>(Map.of(
             "web.yaml",
             "id: web\nvendor: no\nports: [{number: 1}]\n",
@@ -117,6 +118,13 @@ class ShellParityTest {
     @ValueSource(strings = {"reading", "merging", "values", "schemas", "pruned"})
     void bothShellsRunAScriptAlike(String script) throws IOException {
         run(script);
+    }
+
+    @Test
+    void bothShellsTreatRulesAlike() throws IOException {
+        stage = STAGES.nextWithRules(UnaryOperator.identity());
+        caller = "ada";
+        run("rules");
     }
 
     @Test
@@ -205,8 +213,8 @@ class ShellParityTest {
                 continue;
             }
             try (Stage twin = stage.copy(UnaryOperator.identity())) {
-                Effects expected = effects(twin, twin.storeShell("anna"), words);
-                Effects actual = effects(stage, stage.serverShell("anna"), words);
+                Effects expected = effects(twin, twin.storeShell(caller), words);
+                Effects actual = effects(stage, stage.serverShell(caller), words);
                 String name = String.join(" ", words);
                 assertThat(expected.code()).as("%s: %s", name, expected.err()).hasToString(line.get(0));
                 assertThat(actual).as(name).isEqualTo(expected);

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree in memory with its doors. The server starts when a door first needs it. The callers are anna and ben, who may write, and
- * rita, who may read; the token of any other is unknown.
+ * A tree in memory with its doors. The server starts when a door first needs it. The callers are anna and ben, who may write,
+ * rita, who may read, and the admin ada; the token of any other is unknown.
  */
 final class Stage implements AutoCloseable {
 
@@ -53,6 +53,22 @@ final class Stage implements AutoCloseable {
         Stage stage = new Stage(folder, UnaryOperator.identity());
         stage.administer("init", "--schema", stage.file("app.proto", resource("app.proto")), "--root", "app.Root");
         stage.administer("import", stage.file("start.yaml", resource("start.yaml")), "-m", "start");
+        return stage;
+    }
+
+    /**
+     * Returns the tree of {@code ruled.proto} and {@code ruled.yaml}. Its branch {@code strict} allows no VLAN above 100, and port b
+     * has got VLAN 200 on the main branch since.
+     */
+    static Stage withRules(Path folder) {
+        Stage stage = new Stage(folder, UnaryOperator.identity());
+        String proto = resource("ruled.proto");
+        stage.administer("init", "--schema", stage.file("ruled.proto", proto), "--root", "ruled.Root");
+        stage.administer("import", stage.file("ruled.yaml", resource("ruled.yaml")));
+        stage.administer("branch", "strict");
+        stage.administer(
+                "schema", "--schema", stage.file("ruled.proto", proto.replace("4094", "100")), "--branch", "strict");
+        stage.administer("set", "/ports/b", "vlan=200", "-m", "start");
         return stage;
     }
 
@@ -162,6 +178,7 @@ final class Stage implements AutoCloseable {
         Map<String, String> tokens = Map.of(
                 "anna", file.add("anna", Role.WRITE),
                 "ben", file.add("ben", Role.WRITE),
+                "ada", file.add("ada", Role.ADMIN),
                 "rita", file.add("rita", Role.READ));
         ConfigRoot root = program.apply(ConfigRoot.builder(store)).load();
         RevtreeServer server = RevtreeServer.builder(root).port(0).tokens(file).start();

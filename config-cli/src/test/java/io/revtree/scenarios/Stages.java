@@ -28,6 +28,7 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     private final List<CompletableFuture<Void>> closing = new ArrayList<>();
     private @Nullable Path folder;
     private @Nullable Stage sample;
+    private @Nullable Stage ruled;
 
     /**
      * Returns a new copy of the sample tree, until the end of the test.
@@ -36,6 +37,14 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
      */
     Stage next(UnaryOperator<ConfigRoot.Builder> settings) {
         return untilEndOfTest(Objects.requireNonNull(sample).copy(settings));
+    }
+
+    /** Returns a new copy of the tree {@link Stage#withRules with rules}, until the end of the test. */
+    Stage nextWithRules(UnaryOperator<ConfigRoot.Builder> settings) {
+        if (ruled == null) {
+            ruled = Stage.withRules(Objects.requireNonNull(folder));
+        }
+        return untilEndOfTest(ruled.copy(settings));
     }
 
     /** Returns a copy of another tree, until the end of the test. */
@@ -65,6 +74,9 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     public void afterAll(ExtensionContext context) throws IOException {
         closing.forEach(CompletableFuture::join);
         Objects.requireNonNull(sample).close();
+        if (ruled != null) {
+            ruled.close();
+        }
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(folder))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -3,6 +3,7 @@ package io.revtree.scenarios;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,8 +14,8 @@ import java.util.stream.Stream;
  * @param verb the operation
  * @param path the place; empty if the verb has none
  * @param revision the revision; empty if the verb has none
- * @param value the node or the patch; JSON's null if the verb has none
- * @param options the options by their names in the shell, which HTTP and gRPC share
+ * @param value the node, the patch, or the new path of a move; JSON's null if the verb has none
+ * @param options the options by their names in HTTP and gRPC; the shell has hyphens for underscores
  * @param isDryRun whether nothing is to be committed
  */
 record Write(
@@ -30,6 +31,7 @@ record Write(
         ADD,
         REPLACE,
         REMOVE,
+        MOVE,
         RESTORE,
         UNDO,
         MERGE,
@@ -53,6 +55,10 @@ record Write(
 
     static Write remove(String path) {
         return of(Verb.REMOVE, path, "", JsonNull.INSTANCE);
+    }
+
+    static Write move(String path, String newPath) {
+        return of(Verb.MOVE, path, "", new JsonPrimitive(newPath));
     }
 
     static Write restore(String path, String revision) {
@@ -93,6 +99,14 @@ record Write(
 
     Write expect(String changeId) {
         return with("expect", changeId);
+    }
+
+    Write ignoreRules() {
+        return with("ignore_rules", "true");
+    }
+
+    Write keepViolations() {
+        return with("keep_violations", "true");
     }
 
     Write dryRun() {

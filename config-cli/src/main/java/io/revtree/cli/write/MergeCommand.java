@@ -1,7 +1,9 @@
 package io.revtree.cli.write;
 
+import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.service.request.Write;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code merge} command, which merges another branch or commit into the branch. */
@@ -24,6 +26,14 @@ public final class MergeCommand extends MergingCommand {
 
     @Parameters(index = "0", paramLabel = "REV", description = "The branch, tag or commit to merge.")
     private String rev = "";
+
+    @Mixin
+    private KeepViolationsOption keepViolations = new KeepViolationsOption();
+
+    @Override
+    boolean keepsViolations() {
+        return keepViolations.isGiven();
+    }
 
     @Override
     Request prepare() {

@@ -1,6 +1,5 @@
 package io.revtree.cli.write;
 
-import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
 import picocli.CommandLine.Mixin;
@@ -11,12 +10,14 @@ abstract class MergingCommand extends WriteCommand {
     @Mixin
     private TakeOption take = new TakeOption();
 
-    @Mixin
-    private KeepViolationsOption keepViolations = new KeepViolationsOption();
-
     @Override
     final WriteOptions options() {
-        return options(null, Choices.of(take.choices(), null), false).waiving(ignoresRules(), keepViolations.isGiven());
+        return options(null, Choices.of(take.choices(), null), false).waiving(ignoresRules(), keepsViolations());
+    }
+
+    /** Returns whether rules that the write brings are accepted although the data violates them. */
+    boolean keepsViolations() {
+        return false;
     }
 
     @Override

@@ -23,6 +23,9 @@ public final class MvCommand extends WriteCommand {
 
     @Override
     Request prepare() {
+        if (newPath.endsWith("/")) { // that would be the empty key, and not "into this folder"
+            throw usage(newPath + " lacks the new key; write " + newPath + "KEY");
+        }
         return tree -> Write.Edits.of(new Edit.Move(path, newPath));
     }
 }

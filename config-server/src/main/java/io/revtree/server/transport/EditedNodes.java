@@ -5,6 +5,7 @@ import io.revtree.Reference;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Write;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,8 +30,8 @@ public final class EditedNodes implements Consumer<String> {
 
     private final TreeState state;
     private final List<String> paths = new ArrayList<>();
+    private final Set<String> referrers = new HashSet<>();
     private long bytes;
-    private int referenceCount;
 
     public EditedNodes(TreeState state) {
         this.state = state;
@@ -48,7 +49,7 @@ public final class EditedNodes implements Consumer<String> {
     public void addReferrers() {
         for (String path : Set.copyOf(paths)) {
             try {
-                if (referenceCount <= Write.EDITS_MAX) {
+                if (!hasManyReferrers()) {
                     state.referencesTo(path, this::addReferrer);
                 }
             } catch (ConfigException | IllegalArgumentException e) {
@@ -58,9 +59,14 @@ public final class EditedNodes implements Consumer<String> {
     }
 
     private void addReferrer(Reference reference) {
-        if (++referenceCount <= Write.EDITS_MAX) {
+        if (!hasManyReferrers() && referrers.add(reference.path())) {
             bytes += REFERRER_BYTES + size(reference.path());
         }
+    }
+
+    /** Returns whether there are more referrers than are worth reading. Such a request is worked on alone. */
+    private boolean hasManyReferrers() {
+        return referrers.size() > Write.EDITS_MAX;
     }
 
     private int size(String path) {
@@ -81,6 +87,6 @@ public final class EditedNodes implements Consumer<String> {
      * on alone.
      */
     public long addedTo(long bodyCost, int perByte, long workBytesMax) {
-        return referenceCount > Write.EDITS_MAX ? workBytesMax : Math.min(bodyCost + bytes * perByte, workBytesMax);
+        return hasManyReferrers() ? workBytesMax : Math.min(bodyCost + bytes * perByte, workBytesMax);
     }
 }
