@@ -15,6 +15,7 @@ import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
+import io.revtree.rules.Move;
 import io.revtree.rules.RuledState;
 import io.revtree.tree.Node;
 import io.revtree.tree.ReadHooks;
@@ -23,12 +24,10 @@ import io.revtree.tree.TreeDiff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -248,8 +247,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /**
-     * Gives a child of a container another key, as {@link ConfigBranch#move} does. A reference to the old key that others
-     * commit meanwhile is a conflict.
+     * Gives a child of a container another key, as {@link ConfigBranch#move} does. It is a conflict if others
+     * meanwhile change the child or the new key, or commit a reference to the old key.
      *
      * @param path the path of the child
      * @param newPath its path with the new key
@@ -260,10 +259,25 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     public void move(String path, String newPath) {
         ConfigPath from = absolute(path);
         ConfigPath to = absolute(newPath);
-        make(
-                new EditDescription("move " + from + " to", to),
-                tree -> linkedState(tree).moving(from, to).applyTo(tree.seal()));
-        moved.add(tree().spelled(from));
+        make(new EditDescription("move " + from + " to", to), tree -> {
+            Move move = linkedState(tree).moving(from, to);
+            Tree after = move.applyTo(tree.seal());
+            moved.addAll(move.vacated());
+            return after;
+        });
+        // Two removals of one node would merge, and so would two equal additions.
+        require(path).require(newPath);
+    }
+
+    /** Returns a merged tree, unless others have added a reference to a node that this transaction moves. */
+    private Tree keepingReferences(Tree merged, BranchHead head, Base began) {
+        if (!moved.isEmpty() && !head.tree().id().equals(began.tree().id())) {
+            RuledState state = linkedState(merged);
+            moved.stream().filter(state::isMissed).findFirst().ifPresent(path -> {
+                throw new MergeConflictException(List.of(new Conflict(path.toString(), "", null, null, null)));
+            });
+        }
+        return merged;
     }
 
     /** Returns a tree that is near the branch's head, as the rules of the next commit see it. */
@@ -529,7 +543,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         List<Conflict> changedConditions = changedConditions(head.tree(), began, made);
         ThreeWayMerge.Merged merged = ThreeWayMerge.of(began.tree(), head.tree(), made, mergeSettings(head));
         if (changedConditions.isEmpty()) {
-            return merged.orThrow().seal();
+            return keepingReferences(merged.orThrow().seal(), head, began);
         }
         List<Conflict> conflicts = new ArrayList<>(changedConditions);
         conflicts.addAll(merged.conflicts());
@@ -555,15 +569,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 Message before = message(began.tree(), path);
                 changedConditions.add(new Conflict(path.toString(), "", before, message(now, path), before));
             }
-        }
-        for (ConfigPath path : moved) {
-            Set<Reference> known = linkedState(began.tree()).referencesTo(path).collect(Collectors.toSet());
-            linkedState(now)
-                    .referencesTo(path)
-                    .filter(added -> !known.contains(added) && added.target().equals(path.toString()))
-                    .findFirst()
-                    .ifPresent(added -> changedConditions.add(
-                            new Conflict(path.toString(), "", message(began.tree(), path), message(now, path), null)));
         }
         for (ConfigPath path : worktree.decided()) {
             if (!now.isOwnSameAt(path, began.tree())) {

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RuleBook {
 
-    private static final int SCHEMAS_MAX = 4;
+    private static final int SCHEMAS_MAX = 16;
 
     private final Function<BlobId, TreeSchema> schemas;
     private final Function<BlobId, TreeContext> contexts;
-    private final Map<TreeContext, TreeRules> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
+    private final Map<BlobId, TreeRules> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
-    /** @param contexts returns the types of a schema that commits link, whatever the program's schema is */
+    /** @param contexts returns types that have all of a schema that commits link, under its names */
     public RuleBook(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts) {
         this.schemas = schemas;
         this.contexts = contexts;
@@ -40,11 +40,13 @@ public final class RuleBook {
     /** Returns the rules of a schema; null if it has none. */
     private @Nullable TreeRules of(BlobId id) {
         TreeSchema schema = schemas.apply(id);
-        return schema.hasRules() ? rules(schema, contexts.apply(id)) : null;
+        return schema.hasRules() ? rules(id, schema, contexts.apply(id)) : null;
     }
 
-    private synchronized TreeRules rules(TreeSchema schema, TreeContext context) {
-        TreeRules rules = recent.computeIfAbsent(context, absent -> new TreeRules(schema, context));
+    private synchronized TreeRules rules(BlobId id, TreeSchema schema, TreeContext context) {
+        TreeRules rules = recent.compute(
+                id,
+                (same, known) -> known != null && known.context() == context ? known : new TreeRules(schema, context));
         if (recent.size() > SCHEMAS_MAX) {
             recent.remove(recent.keySet().iterator().next());
         }

@@ -97,7 +97,7 @@ public final class Repository {
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
-        this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::linked));
+        this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::forRules));
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
         this.openedHead = openedHead;

@@ -88,6 +88,11 @@ public final class Schemas {
         return read(next(head));
     }
 
+    /** Returns the schema with which the tree was opened. */
+    TreeSchema program() {
+        return program;
+    }
+
     /** Returns whether this is the schema with which the tree was opened. */
     boolean isProgram(BlobId schema) {
         return schema.equals(stored.id());

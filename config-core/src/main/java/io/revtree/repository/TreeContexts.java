@@ -1,11 +1,13 @@
 package io.revtree.repository;
 
 import io.revtree.schema.TreeSchema;
+import io.revtree.schema.TypeNames;
 import io.revtree.store.BlobId;
 import io.revtree.tree.TreeContext;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Selects the types by which the tree of a commit is read and edited. A program with a schema of its own uses that one
@@ -17,6 +19,8 @@ final class TreeContexts {
     private final TreeContext first;
     private final Map<TreeSchema, TreeContext> bySchema = Collections.synchronizedMap(new WeakHashMap<>());
 
+    private final Map<BlobId, Boolean> hasAllNames = new ConcurrentHashMap<>();
+
     /** @param first the context for the schema with which the tree was opened */
     TreeContexts(Schemas schemas, TreeContext first) {
         this.schemas = schemas;
@@ -26,6 +30,16 @@ final class TreeContexts {
     /** Returns the context for commits that link a schema. */
     TreeContext of(BlobId schema) {
         return first.followsSchemas() ? linked(schema) : first;
+    }
+
+    /**
+     * Returns a context in which the rules of a schema find all that they name. It is the program's own if that only
+     * lacks annotations, because another context has to read each new object from the store again.
+     */
+    TreeContext forRules(BlobId schema) {
+        boolean isOwnEnough = !first.followsSchemas()
+                && hasAllNames.computeIfAbsent(schema, id -> TypeNames.areAllIn(schemas.program(), schemas.read(id)));
+        return isOwnEnough ? first : linked(schema);
     }
 
     /** Returns the context with the types of a schema that commits link, also if the program has its own. */

@@ -175,7 +175,7 @@ final class MarkedFields {
     }
 
     /** Returns the fields of a message that are marked, or can lead to a marked one. */
-    private List<FieldDescriptor> searched(Descriptor type) {
+    List<FieldDescriptor> searched(Descriptor type) {
         List<FieldDescriptor> known = searched.get(type);
         return known != null
                 ? known

@@ -90,7 +90,16 @@ public final class Move {
             String value = References.valueFor(place.field(), Objects.requireNonNull(newKey(place)));
             references.referrers(state, place).forEach(referrer -> {
                 Key key = newKey(referrer.place());
-                set(referrer.place(), referrer.value().path(), value);
+                FieldPath field = referrer.value().path();
+                set(referrer.place(), field, value);
+                if (NestedValue.of(types, Objects.requireNonNull(edited.get(referrer.place())))
+                                .at(field)
+                                .value()
+                        == null) {
+                    throw new TypeMismatchException(
+                            referrer.place().toString(),
+                            "its field " + field + " would be unset with the new key '" + value + "'; choose another");
+                }
                 if (!Objects.equals(key, newKey(referrer.place()))) {
                     moved.add(referrer.place());
                 }
@@ -127,6 +136,14 @@ public final class Move {
         return place.hasKey() && edited.containsKey(place)
                 ? place.field().key().keyOf(newOwn(place), place.toString())
                 : place.key();
+    }
+
+    /** Returns the old paths of all nodes that get another key. */
+    public List<ConfigPath> vacated() {
+        return edited.keySet().stream()
+                .filter(place -> !Objects.equals(place.key(), newKey(place)))
+                .map(place -> ConfigPath.parse(place.toString()))
+                .toList();
     }
 
     /**

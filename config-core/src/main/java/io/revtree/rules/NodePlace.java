@@ -75,6 +75,10 @@ final class NodePlace implements Comparable<NodePlace> {
         return field != null && field.form() == ChildField.Form.KEYED;
     }
 
+    boolean hasPosition() {
+        return key != null && !hasKey();
+    }
+
     NodeType type() {
         return type;
     }
@@ -108,14 +112,14 @@ final class NodePlace implements Comparable<NodePlace> {
         return (parent == null ? "/" : toString() + "/") + child.name();
     }
 
-    /** Returns the path with {@code *} in the place of the keys and positions of some containers. */
-    String pattern(Predicate<ChildField> isWild) {
+    /** Returns the path with {@code *} instead of the keys or positions of some nodes on the way. */
+    String pattern(Predicate<NodePlace> isWild) {
         if (parent == null) {
             return "";
         }
         String segment = key == null
                 ? ""
-                : isWild.test(field()) ? "/*" : "/" + field().key().format(key);
+                : isWild.test(this) ? "/*" : "/" + field().key().format(key);
         return parent.pattern(isWild) + "/" + field().name() + segment;
     }
 

@@ -3,11 +3,12 @@ package io.revtree.rules;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.collection.SipHash;
-import io.revtree.schema.ChildField;
+import io.revtree.tree.Tree;
 import io.revtree.value.ValueTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -21,26 +22,14 @@ final class OldViolations {
     private final Map<Long, Integer> unused = new HashMap<>();
     private final long seed = ThreadLocalRandom.current().nextLong();
 
-    /** @param mayHaveMoved true if the commit removes the node */
-    void add(Finding old, ValueTypes types, boolean mayHaveMoved) {
-        unused.merge(identity(old, types, inPlace(old)), 1, Integer::sum);
-        if (mayHaveMoved) {
-            unused.merge(identity(old, types, anywhere(old)), 1, Integer::sum);
-        }
+    /** @param node the identity of its node */
+    void add(Finding old, ValueTypes types, String node) {
+        unused.merge(identity(old, types, node), 1, Integer::sum);
     }
 
-    /**
-     * Returns whether the state before had a violation, and uses that one up.
-     *
-     * @param mayHaveMoved true if the commit adds the node
-     */
-    boolean excuse(Finding found, ValueTypes types, boolean mayHaveMoved) {
-        return !unused.isEmpty()
-                && (use(identity(found, types, inPlace(found)))
-                        || (mayHaveMoved && use(identity(found, types, anywhere(found)))));
-    }
-
-    private boolean use(long identity) {
+    /** Returns whether the state before had a violation, and uses that one up. */
+    boolean excuse(Finding found, ValueTypes types, String node) {
+        long identity = unused.isEmpty() ? 0 : identity(found, types, node);
         if (!unused.containsKey(identity)) {
             return false;
         }
@@ -48,20 +37,32 @@ final class OldViolations {
         return true;
     }
 
-    private static String inPlace(Finding finding) {
-        return finding.place().pattern(field -> field.form() == ChildField.Form.LISTED);
+    /** Identifies a node by its path without positions. */
+    static String inPlace(Finding finding) {
+        return finding.place().pattern(NodePlace::hasPosition);
     }
 
-    /** Identifies a node by the pattern of its place, and its own fields but for the key. */
-    private static String anywhere(Finding finding) {
+    /**
+     * Identifies a node so that a move does not matter. If the other side of the commit lacks its key, or one above it,
+     * the node's content stands in for that key, without the fields that a move changes.
+     */
+    static String nodeIdentity(Finding finding, Tree other, MarkedFields references) {
         NodePlace place = finding.place();
-        Message.Builder own = finding.node().message().toBuilder();
-        if (place.hasKey()) {
-            for (String name : place.field().key().fieldNames()) {
-                own.clearField(own.getDescriptorForType().findFieldByName(name));
-            }
+        NodePlace top = place;
+        while (!top.isRoot() && top.parent().in(other) == null) {
+            top = top.parent();
         }
-        return place.pattern(field -> true)
+        NodePlace moved = top;
+        String path = moved.pattern(step -> false);
+        if (!moved.hasKey() || moved.in(other) != null || !path.equals(moved.pattern(NodePlace::hasPosition))) {
+            return inPlace(finding);
+        }
+        Message.Builder own = finding.node().message().toBuilder();
+        references.searched(own.getDescriptorForType()).forEach(own::clearField);
+        for (String name : place.equals(moved) ? place.field().key().fieldNames() : List.<String>of()) {
+            own.clearField(own.getDescriptorForType().findFieldByName(name));
+        }
+        return place.pattern(step -> step.equals(moved) || step.hasPosition())
                 + '\n'
                 + HexFormat.of().formatHex(own.buildPartial().toByteArray());
     }

@@ -5,7 +5,6 @@ import io.revtree.Reference;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
-import io.revtree.schema.TreeSchema;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.value.NestedValue;
@@ -42,14 +41,15 @@ final class References {
     private final ValueIndex index;
     private final NodeWalk targetWalk;
 
-    References(TreeSchema schema) {
-        schema.references().forEach((field, path) -> paths.put(field, new ContainerPath(path)));
-        this.types = ValueTypes.of(schema);
-        this.fields = new MarkedFields(schema.root(), paths.keySet());
-        this.index = new ValueIndex(schema.root(), fields, this::term);
-        findTargets(NodeWalk.typesFrom(schema.root()));
+    /** @param declared the value of {@code refers_to} by the full name of each field */
+    References(ValueTypes types, Map<String, String> declared) {
+        declared.forEach((field, path) -> paths.put(field, new ContainerPath(path)));
+        this.types = types;
+        this.fields = new MarkedFields(types.root(), paths.keySet());
+        this.index = new ValueIndex(types.root(), fields, this::term);
+        findTargets(NodeWalk.typesFrom(types.root()));
         targets.forEach(container -> targetTypes.add(container.type()));
-        this.targetWalk = new NodeWalk(schema.root(), targetTypes::contains);
+        this.targetWalk = new NodeWalk(types.root(), targetTypes::contains);
     }
 
     /** A path must fit every node whose type has the field. For a field that only an Any holds, one node is enough. */
@@ -84,6 +84,10 @@ final class References {
 
     boolean concern(NodeType type) {
         return fields.canBeIn(type) || targetTypes.contains(type);
+    }
+
+    MarkedFields fields() {
+        return fields;
     }
 
     ValueIndex index() {

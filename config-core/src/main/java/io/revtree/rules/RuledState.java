@@ -41,6 +41,11 @@ public record RuledState(@Nullable TreeRules rules, TreeState state) {
         return rules == null ? Collections.emptySortedMap() : rules.references().containers(place);
     }
 
+    /** Returns whether a node is absent although something refers to it. */
+    public boolean isMissed(ConfigPath path) {
+        return state.tree().find(path) == null && referencesTo(path).findAny().isPresent();
+    }
+
     /** Plans the change of a key. */
     public Move moving(ConfigPath from, ConfigPath to) {
         return Move.plan(state, rules == null ? null : rules.references(), from, to);

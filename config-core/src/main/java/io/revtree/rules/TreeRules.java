@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of one schema, compiled. They judge trees that have the types of that schema, whatever the program's are.
+ * The rules of one schema, compiled. They judge trees of one context, which has all types of that schema.
  * Thread-safe.
  */
 public final class TreeRules {
@@ -40,9 +40,9 @@ public final class TreeRules {
     public TreeRules(TreeSchema schema, TreeContext context) {
         this.schema = schema;
         this.context = context;
-        this.types = ValueTypes.of(schema);
-        this.references = new References(schema);
-        this.unique = new UniqueValues(schema);
+        this.types = new ValueTypes(context.rootType(), schema::mergeKey);
+        this.references = new References(types, schema.references());
+        this.unique = new UniqueValues(types.root(), schema.uniqueFields());
     }
 
     /** Returns the context with the types of the schema. */
@@ -86,7 +86,7 @@ public final class TreeRules {
             known = new Compiled(
                     values,
                     new NodeWalk(
-                            schema.root(),
+                            types.root(),
                             type -> values.concern(type) || references.concern(type) || unique.concern(type)));
             compiled = known;
         }
@@ -106,11 +106,11 @@ public final class TreeRules {
     public void checkAllBeyond(TreeRules earlier, Supplier<TreeState> before, TreeState after, Report out) {
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
-            earlier.findAll(before.get(), found -> all.add(found, earlier.types, false));
+            earlier.findAll(before.get(), found -> all.add(found, earlier.types, OldViolations.inPlace(found)));
             return all;
         });
         findAll(after, found -> {
-            if (!old.get().excuse(found, types, false)) {
+            if (!old.get().excuse(found, types, OldViolations.inPlace(found))) {
                 report(found, out);
             }
         });
@@ -126,21 +126,26 @@ public final class TreeRules {
         // 2. The same checks, run backwards, find the old violations. A valid change never needs them.
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
-            TreeState earlier = new TreeState(before, after.line() + "~");
+            TreeState earlier = new TreeState(before, after.line() + ValueIndex.EARLIER);
             for (NodePair pair : changes) {
-                find(pair.reversed(), earlier, found -> all.add(found, types, pair.after() == null));
+                find(pair.reversed(), earlier, found -> all.add(found, types, identity(found, after.tree())));
             }
             return all;
         });
         // 3. Check each changed node, and the unchanged ones that refer to a removed one.
+        Consumer<Finding> unlessOld = found -> {
+            if (!old.get().excuse(found, types, identity(found, before))) {
+                report(found, out);
+            }
+        };
         for (NodePair pair : changes) {
-            find(pair, after, found -> {
-                if (!old.get().excuse(found, types, pair.before() == null)) {
-                    report(found, out);
-                }
-            });
-            references.checkRemoval(pair, before, after, found -> report(found, out));
+            find(pair, after, unlessOld);
+            references.checkRemoval(pair, before, after, unlessOld);
         }
+    }
+
+    private String identity(Finding found, Tree other) {
+        return OldViolations.nodeIdentity(found, other, references.fields());
     }
 
     private void findAll(TreeState state, Consumer<Finding> out) {

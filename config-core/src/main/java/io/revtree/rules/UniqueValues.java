@@ -2,7 +2,6 @@ package io.revtree.rules;
 
 import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
-import io.revtree.schema.TreeSchema;
 import io.revtree.tree.Node;
 import java.util.Collection;
 import java.util.HashSet;
@@ -24,9 +23,10 @@ final class UniqueValues {
     private final MarkedFields fields;
     private final ValueIndex index;
 
-    UniqueValues(TreeSchema schema) {
-        this.root = schema.root();
-        this.fields = new MarkedFields(root, schema.uniqueFields());
+    /** @param names the full names of the fields */
+    UniqueValues(NodeType root, Set<String> names) {
+        this.root = root;
+        this.fields = new MarkedFields(root, names);
         this.index = new ValueIndex(root, fields, UniqueValues::term);
     }
 

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueIndex {
 
-    private static final int STATES_MAX = 8;
+    /** The end of the name of the line that has the states before the commits of another one. */
+    static final String EARLIER = "~";
+
+    private static final int STATES_MAX = 12;
 
     /** The term under which a value is found, such as the path of its target. */
     @FunctionalInterface
@@ -79,8 +82,8 @@ final class ValueIndex {
                 }
             }
         }
-        State near = nearest(wanted.line());
         Tree tree = wanted.tree();
+        State near = nearest(wanted);
         if (near.describes(tree)) {
             return near;
         }
@@ -95,7 +98,8 @@ final class ValueIndex {
     void follow(Tree before, TreeState after, List<NodePair> changes) {
         if (newest != null) {
             State known = of(new TreeState(before, after.line()));
-            State unused = kept(after.line(), known.changed(after.tree(), changes::forEach));
+            kept(after.line() + EARLIER, known); // the next commit starts here if this one does not land
+            kept(after.line(), known.changed(after.tree(), changes::forEach));
         }
     }
 
@@ -104,9 +108,17 @@ final class ValueIndex {
                 .changed(tree, pairs -> walk.between(null, tree, pairs));
     }
 
-    private synchronized State nearest(String line) {
-        State known = states.get(line);
-        return known != null ? known : Objects.requireNonNull(newest);
+    private synchronized State nearest(TreeState wanted) {
+        State own = states.get(wanted.line());
+        if (own != null && own.describes(wanted.tree())) {
+            return own;
+        }
+        for (State state : states.values()) {
+            if (state.describes(wanted.tree())) {
+                return state;
+            }
+        }
+        return own == null || wanted.line().isEmpty() ? Objects.requireNonNull(newest) : own;
     }
 
     private synchronized State kept(String line, State state) {

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,10 @@ public final class NodeType {
     private final List<ChildField> children = new ArrayList<>();
     private final List<ChildField> inNameOrder = new ArrayList<>();
     private final Map<String, ChildField> byName = new HashMap<>();
+
+    /** The types that passed {@link #checkReads}, which a commit may ask and which takes long for a large schema. */
+    private final Set<NodeType> readable = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     private Map<String, Descriptor> anyTypes = Map.of();
     private volatile @Nullable JsonCodec codec;
 
@@ -99,11 +104,15 @@ public final class NodeType {
      * @throws SchemaMismatchException if the two contradict each other, with all differences
      */
     public void checkReads(NodeType other) {
+        if (readable.contains(other)) {
+            return;
+        }
         List<String> differences = new SchemaDifferences("one", "the other").of(other, this);
         if (!differences.isEmpty()) {
             throw new SchemaMismatchException("the schemas of the two revisions contradict each other: "
                     + String.join("; ", differences) + "; export both to compare them");
         }
+        readable.add(other);
     }
 
     /**

@@ -19,7 +19,9 @@ import io.revtree.Violations;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.trees.estate.Estate;
+import io.revtree.trees.estate.Link;
 import io.revtree.trees.estate.Port;
+import io.revtree.trees.estate.Profile;
 import io.revtree.trees.estate.Site;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +96,32 @@ class OldViolationsTest {
 
         assertThat(violations(root.head())).hasSize(3);
         assertThat(refusal(() -> root.setField("/sites/c/spares/0", "vlans", List.of(99, 10, 99))))
+                .hasSize(1);
+    }
+
+    @Test
+    void anOldViolationDoesNotStopAMoveThatChangesItsNode() {
+        ignoring.put(
+                "/profiles/guest",
+                Profile.newBuilder().setName("guest").setParent("none").build());
+        ignoring.add("/links", Link.newBuilder().setFrom("a").setTo("none").build());
+
+        root.move("/profiles/guest", "/profiles/visitor");
+        root.move("/sites/a", "/sites/c");
+
+        assertThat(violations(root.head())).hasSize(2);
+    }
+
+    @Test
+    void anOldDuplicateDoesNotExcuseOneInAnotherContainer() {
+        Port twin = port("2").setAddress("10.0.0.1").build();
+        ignoring.add("/sites/a/ports", twin);
+        root.add("/sites/b/ports", port("1").setAddress("10.0.0.1").build());
+
+        assertThat(refusal(() -> root.transactVoid(edits -> {
+                    edits.remove("/sites/a/ports/2");
+                    edits.add("/sites/b/ports", twin);
+                })))
                 .hasSize(1);
     }
 

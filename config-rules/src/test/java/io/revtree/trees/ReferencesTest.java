@@ -13,15 +13,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Any;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
+import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.DuplicateKeyException;
 import io.revtree.InvalidPathException;
 import io.revtree.InvalidSchemaException;
 import io.revtree.MergeChoice;
+import io.revtree.MergeConflictException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Reference;
 import io.revtree.Schema;
+import io.revtree.StoreOperation;
 import io.revtree.TypeMismatchException;
 import io.revtree.Violation;
 import io.revtree.store.KvStore;
@@ -32,7 +35,10 @@ import io.revtree.trees.estate.Optics;
 import io.revtree.trees.estate.Port;
 import io.revtree.trees.estate.Quota;
 import io.revtree.trees.estate.Shaping;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -217,9 +223,47 @@ class ReferencesTest {
     }
 
     @Test
+    void aMoveNeitherCopiesNorRevivesANodeThatIsGone() {
+        ConfigTransaction second = root.begin();
+        second.move("/profiles/guest", "/profiles/second");
+        root.move("/profiles/guest", "/profiles/first");
+
+        assertThatThrownBy(second::commit).isInstanceOf(MergeConflictException.class);
+    }
+
+    @Test
+    void aProgramWhoseProtosLackTheRulesReadsNothingBackFromTheStore() {
+        Schema stricter = Schema.builder(Estate.getDefaultInstance())
+                .unique("estate.Port.note")
+                .build();
+        try (ConfigRoot owner = ConfigRoot.builder(store, stricter).load()) {
+            owner.upgradeSchema("Make notes unique");
+        }
+        AtomicInteger reads = new AtomicInteger();
+        ConfigObserver observer = new ConfigObserver() {
+            @Override
+            public void storeCalled(StoreOperation operation, Duration took, @Nullable Throwable fault) {
+                reads.addAndGet(operation == StoreOperation.READ_BLOBS ? 1 : 0);
+            }
+        };
+        try (ConfigRoot program = ConfigRoot.builder(store).observer(observer).load(Estate.getDefaultInstance())) {
+            program.transactVoid(edits -> IntStream.range(0, 500)
+                    .forEach(i -> edits.add(
+                            "/sites/a/ports", port("p" + i).setNote("n" + i).build())));
+            reads.set(0);
+
+            program.setField("/sites/a/ports/p7", "note", "new");
+            assertThat(refusal(() -> program.setField("/sites/a/ports/p400", "note", "new")))
+                    .hasSize(1);
+            assertThat(reads).hasValue(0);
+        }
+    }
+
+    @Test
     void aMoveThatIsNotPossibleSaysWhy() {
         root.add("/sites/a/spares", port("s").build());
 
+        assertThatThrownBy(() -> root.move("/profiles/office", "/profiles/")).hasMessageContaining("would be unset");
         assertThatThrownBy(() -> root.move("/profiles/guest", "/profiles/office"))
                 .isInstanceOf(DuplicateKeyException.class);
         assertThatThrownBy(() -> root.move("/profiles/none", "/profiles/x")).isInstanceOf(NodeNotFoundException.class);
