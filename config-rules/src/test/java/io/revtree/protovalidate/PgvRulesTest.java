@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The rules of protoc-gen-validate keep their meaning, also where protovalidate has another one for their names. */
 class PgvRulesTest {
 
-    private static final Proxy VALID = proxy("host: 'aa' timeout { seconds: 2 } draft { } fallback { prefix: '/' } routes { prefix: '/' }");
+    private static final Proxy VALID =
+            proxy("host: 'aa' timeout { seconds: 2 } draft { } fallback { prefix: '/' } routes { prefix: '/' }");
 
     private static final ConfigRoot TREE = Samples.treeWithRules(VALID);
 
@@ -31,7 +32,11 @@ class PgvRulesTest {
     void requiredHoldsForOneofsDurationsAndSkippedMessages() {
         assertThat(Samples.brokenBy(TREE, Proxy.getDefaultInstance()))
                 .containsExactlyInAnyOrder(
-                        "target required", "timeout required", "draft required", "fallback required", "routes repeated.min_items");
+                        "target required",
+                        "timeout required",
+                        "draft required",
+                        "fallback required",
+                        "routes repeated.min_items");
     }
 
     @ParameterizedTest
