@@ -37,6 +37,16 @@ class CompilationTest {
     }
 
     @Test
+    void aChildThatOnlyAnExpressionAsksForIsCounted() {
+        NodeRules plant = Objects.requireNonNull(
+                compile(Plant.getDefaultInstance(), "values.plant.Plant.office", "values.plant.Plant.drawing")
+                        .get("values.plant.Plant"));
+
+        assertThat(plant.counts(Plant.OFFICE_FIELD_NUMBER)).isTrue();
+        assertThat(plant.counts(Plant.DRAWING_FIELD_NUMBER)).isFalse();
+    }
+
+    @Test
     void aTypeWithoutRulesIsNeverChecked() {
         assertThat(compile(Parcel.getDefaultInstance(), "values.parcel.Parcel.labels"))
                 .containsOnlyKeys("values.parcel.Parcel");
