@@ -24,7 +24,9 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -51,7 +54,7 @@ class DamageTest {
     @Test
     void anyChangedBitInTenThousandObjectsIsFound() {
         try (KvStore store = large()) {
-            List<BlobId> ids = ids(store);
+            List<BlobId> ids = reachableFromMain(store);
             assertThat(ids).hasSizeGreaterThan(10_000);
             for (int i = 0; i < SAMPLES; i++) {
                 BlobId id = ids.get(random.nextInt(ids.size()));
@@ -66,7 +69,7 @@ class DamageTest {
     @Test
     void anyMissingObjectOfTenThousandIsFound() {
         try (KvStore store = large()) {
-            List<BlobId> ids = ids(store);
+            List<BlobId> ids = reachableFromMain(store);
             for (int i = 0; i < SAMPLES; i++) {
                 BlobId id = ids.get(random.nextInt(ids.size()));
                 checkLarge(store, TamperedStore.without(store, id), id, id + " missing");
@@ -87,6 +90,22 @@ class DamageTest {
             }
         }
         return store;
+    }
+
+    /** Returns the objects whose damage is a fault. Those of the index of history are not among them. */
+    private static List<BlobId> reachableFromMain(KvStore store) {
+        Deque<BlobId> next = new ArrayDeque<>();
+        try (ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+            next.add(BlobId.parse(root.head().commit().id().toString()));
+        }
+        Set<BlobId> reached = new TreeSet<>();
+        while (!next.isEmpty()) {
+            BlobId id = next.pop();
+            if (reached.add(id)) {
+                next.addAll(ObjectReader.pointsAt(id, blob(store, id)));
+            }
+        }
+        return List.copyOf(reached);
     }
 
     private static Device device(int number, int version) {
