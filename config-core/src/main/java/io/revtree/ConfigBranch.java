@@ -295,7 +295,9 @@ public class ConfigBranch extends TreeEditor {
      * this call, the next commit stores it if it has more than the stored one; names alone do not replace a schema.
      *
      * <p>Only this call changes {@link Schema.Builder#deepMerge deep merges} and merge keys. Those that the new schema
-     * does not state stay as they are.
+     * does not state stay as they are. The same holds for the switch of {@link Schema.Builder#rules() rules}, references
+     * and unique fields. Rules on values become those of the new schema, unless it has neither the switch nor a
+     * {@code validate.proto}.
      *
      * @param message the message of the commit, at most 64 KiB of UTF-8
      * @return the new commit, or the head if the schema is stored already

@@ -235,7 +235,8 @@ public final class Schema {
     /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
-     * Deep merges and merge keys change only where the other version states them.
+     * Deep merges, merge keys, references, unique fields and the switch of rules change only where the other version
+     * states them. Rules on values are shown as they are written.
      *
      * @param newer the other version
      * @return the lines; empty if nothing changes
