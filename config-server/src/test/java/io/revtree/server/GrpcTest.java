@@ -82,7 +82,8 @@ class GrpcTest {
 
     private static Status.Code status(GrpcClient client, String method, Message request) {
         StatusRuntimeException refused = catchThrowableOfType(
-                StatusRuntimeException.class, () -> client.call(method, request, Empty.getDefaultInstance()));
+                StatusRuntimeException.class,
+                () -> client.stream(method, request, Empty.getDefaultInstance()).forEachRemaining(answer -> {}));
         return refused == null ? Status.Code.OK : refused.getStatus().getCode();
     }
 

@@ -85,7 +85,7 @@ class JsonBodiesTest {
         assertRefused(() -> commit("{\"edits\": [" + REMOVE + "], \"bse\": \"main\"}"), "bse", "base");
         assertRefused(() -> edit("remove", "\"value\": {\"vlan\": 7}"), "$.edits[0].value", "remove");
         assertRefused(() -> edit("move", "\"from\": \"/\""), "from");
-        assertRefused(() -> edit("move", "\"value\": null"), "$.edits[0].op", "patch, put, add");
+        assertRefused(() -> edit("copy", "\"value\": null"), "$.edits[0].op", "patch, put, add");
         assertRefused(
                 () -> network.send(
                         "POST",
