@@ -266,18 +266,25 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             return after;
         });
         // Two removals of one node would merge, and so would two equal additions.
-        require(path).require(newPath);
+        worktree.required().add(tree().spelled(from));
+        worktree.required().add(tree().spelled(to));
     }
 
-    /** Returns a merged tree, unless others have added a reference to a node that this transaction moves. */
-    private Tree keepingReferences(Tree merged, BranchHead head, Base began) {
-        if (!moved.isEmpty() && !head.tree().id().equals(began.tree().id())) {
-            RuledState state = linkedState(merged);
-            moved.stream().filter(state::isMissed).findFirst().ifPresent(path -> {
-                throw new MergeConflictException(List.of(new Conflict(path.toString(), "", null, null, null)));
-            });
+    /**
+     * Returns conflicts for what others did meanwhile to the nodes that this transaction moves: a new reference to one,
+     * or the removal of one that only moves along.
+     */
+    private List<Conflict> overtakenMoves(Tree now, Base began, Tree merged) {
+        if (moved.isEmpty() || now.id().equals(began.tree().id())) {
+            return List.of();
         }
-        return merged;
+        RuledState before = linkedState(began.tree());
+        RuledState others = linkedState(now);
+        RuledState after = linkedState(merged);
+        return moved.stream()
+                .filter(path -> after.isMissed(path) || (before.has(path) && !others.has(path)))
+                .map(path -> new Conflict(path.toString(), "", null, null, null))
+                .toList();
     }
 
     /** Returns a tree that is near the branch's head, as the rules of the next commit see it. */
@@ -376,6 +383,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         conflicts.addAll(merged.conflicts());
         Tree next = merged.tree().seal();
         if (conflicts.isEmpty()) {
+            conflicts.addAll(overtakenMoves(head.tree(), began, next));
+        }
+        if (conflicts.isEmpty()) {
             try {
                 return HookedAttempt.preview(
                         branch, info(), head, new BranchUpdate.Change(next), began.seenUntil(edited));
@@ -423,6 +433,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             return ThreeWayMerge.of(List.of(began.tree()), next, edited, mergeSettings(branch.head()), decide);
         });
         Tree shown = merged.tree().seal();
+        List<Conflict> overtaken = overtakenMoves(next, began, shown);
+        if (!overtaken.isEmpty()) {
+            throw new MergeConflictException(overtaken);
+        }
         worktree.rebase(shown);
         base = new Base(commit, next, shown, began.seenUntil(edited));
         return merged.conflicts();
@@ -543,7 +557,11 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         List<Conflict> changedConditions = changedConditions(head.tree(), began, made);
         ThreeWayMerge.Merged merged = ThreeWayMerge.of(began.tree(), head.tree(), made, mergeSettings(head));
         if (changedConditions.isEmpty()) {
-            return keepingReferences(merged.orThrow().seal(), head, began);
+            Tree next = merged.orThrow().seal();
+            changedConditions.addAll(overtakenMoves(head.tree(), began, next));
+            if (changedConditions.isEmpty()) {
+                return next;
+            }
         }
         List<Conflict> conflicts = new ArrayList<>(changedConditions);
         conflicts.addAll(merged.conflicts());

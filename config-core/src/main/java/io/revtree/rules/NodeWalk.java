@@ -1,5 +1,6 @@
 package io.revtree.rules;
 
+import java.util.stream.Stream;
 import io.revtree.prolly.Difference;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
@@ -71,8 +72,26 @@ final class NodeWalk {
         below(root, before == null ? null : before.root(), after.root(), pairs);
     }
 
-    /** Walks as {@link #between} does, from one node on. */
-    void below(NodePlace place, @Nullable Node before, @Nullable Node after, Consumer<NodePair> pairs) {
+    /** Returns the places of a node and of those below it, in path order. The stream is lazy. */
+    Stream<NodePlace> from(NodePlace place, Node node) {
+        return Stream.concat(
+                wanted.contains(place.type()) ? Stream.of(place) : Stream.empty(),
+                LazyStreams.flatMap(
+                        entered.getOrDefault(place.type(), List.of()).stream(), field -> within(place, node, field)));
+    }
+
+    /** Returns the places as {@link #from} does, in one child field of a node. */
+    Stream<NodePlace> within(NodePlace place, Node node, ChildField field) {
+        if (field.isContainer()) {
+            return LazyStreams.flatMap(
+                    LazyStreams.of(node.containerOrEmpty(field).entries(null)),
+                    child -> from(place.child(field, child.key()), child.value()));
+        }
+        Node single = node.single(field);
+        return single == null ? Stream.empty() : from(place.child(field, null), single);
+    }
+
+    private void below(NodePlace place, @Nullable Node before, @Nullable Node after, Consumer<NodePair> pairs) {
         if (before == after || (before != null && after != null && before.isSameAs(after))) {
             return;
         }

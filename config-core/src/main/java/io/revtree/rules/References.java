@@ -146,7 +146,7 @@ final class References {
         }
         ValueIndex.State known = index.of(state);
         String term = target.toString();
-        return known.candidates(term).flatMap(place -> known.occurrences(place, term));
+        return LazyStreams.flatMap(known.candidates(term), place -> known.occurrences(place, term));
     }
 
     /** Returns the references to a node, to the children of a container, and to all nodes below them. */
@@ -156,16 +156,16 @@ final class References {
         boolean isContainer = tree.isContainer(spelled);
         NodePlace top = NodePlace.of(tree, isContainer ? spelled.above() : spelled);
         Node node = top.in(tree);
-        List<NodePlace> found = new ArrayList<>(node == null && !isContainer ? List.of(top) : List.of());
-        if (node != null && isContainer) {
-            for (ChildField field : top.type().children()) {
-                node = top.pathOf(field).equals(spelled.toString()) ? node : node.without(field.number());
-            }
+        Stream<NodePlace> found;
+        if (node == null) {
+            found = isContainer ? Stream.empty() : Stream.of(top);
+        } else if (isContainer) {
+            String name = spelled.segments().get(spelled.segments().size() - 1);
+            found = targetWalk.within(top, node, Objects.requireNonNull(top.type().child(name)));
+        } else {
+            found = targetWalk.from(top, node);
         }
-        targetWalk.below(top, null, node, pair -> found.add(pair.place()));
-        return found.stream()
-                .filter(target -> !isContainer || !target.equals(top))
-                .flatMap(target -> referrers(state, target))
+        return LazyStreams.flatMap(found, target -> referrers(state, target))
                 .map(referrer -> reference(tree, referrer.place(), referrer.value()));
     }
 

@@ -43,7 +43,12 @@ public record RuledState(@Nullable TreeRules rules, TreeState state) {
 
     /** Returns whether a node is absent although something refers to it. */
     public boolean isMissed(ConfigPath path) {
-        return state.tree().find(path) == null && referencesTo(path).findAny().isPresent();
+        return !has(path) && referencesTo(path).findAny().isPresent();
+    }
+
+    /** Returns whether a node exists. */
+    public boolean has(ConfigPath path) {
+        return state.tree().find(path) != null;
     }
 
     /** Plans the change of a key. */

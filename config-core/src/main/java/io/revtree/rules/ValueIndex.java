@@ -154,7 +154,7 @@ final class ValueIndex {
         Stream<NodePlace> candidates(String term) {
             long hash = hash(term);
             Iterator<Map.Entry<Entry, Boolean>> from = entries.ascendingFrom(new Entry(hash, first));
-            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(from, Spliterator.ORDERED), false)
+            return LazyStreams.of(from)
                     .map(Map.Entry::getKey)
                     .takeWhile(entry -> entry.hash == hash)
                     .map(Entry::place);

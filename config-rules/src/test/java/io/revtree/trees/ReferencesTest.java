@@ -229,6 +229,16 @@ class ReferencesTest {
         root.move("/profiles/guest", "/profiles/first");
 
         assertThatThrownBy(second::commit).isInstanceOf(MergeConflictException.class);
+
+        root.add("/quotas", Quota.newBuilder().setProfile("office").build());
+        ConfigTransaction cascade = root.begin();
+        cascade.move("/profiles/office", "/profiles/desk");
+        root.remove("/quotas/office");
+
+        assertThat(cascade.preview().conflicts()).hasSize(1);
+        assertThatThrownBy(() -> cascade.rebase("main", conflict -> MergeChoice.THEIRS))
+                .isInstanceOf(MergeConflictException.class);
+        assertThatThrownBy(cascade::commit).isInstanceOf(MergeConflictException.class);
     }
 
     @Test

@@ -12,7 +12,10 @@ const REFERRERS_MAX = 50;
  * @typedef {References & {targets: Map<string, Reference>, problem?: string}} Loaded
  */
 
-/** @type {Loaded} */
+/**
+ * The answer to a request that a newer one has replaced before it was sent.
+ * @type {Loaded}
+ */
 const NONE = {to: [], to_count: 0, from: [], targets: new Map()};
 
 /** The newest request. Each waits for the one before, or slow ones would take all connections of the browser. */
@@ -40,13 +43,18 @@ export function referencesOf({place, at, commit, head}) {
 
 /** An element whose content comes later. It keeps the earlier content until then, so that a live change does not flicker. */
 class LaterContent extends HTMLElement {
-  /** @type {Promise<unknown> | null} */
-  #awaited = null;
+  #requested = 0;
+  #shown = 0;
 
   /** @param {Promise<unknown>} coming */
   set content(coming) {
-    this.#awaited = coming;
-    coming.then((content) => coming === this.#awaited && render(content, this));
+    const turn = ++this.#requested;
+    coming.then((content) => {
+      // A busy node asks again before each answer comes, so any answer counts that is newer than the one shown.
+      if (content === undefined || turn < this.#shown) return;
+      this.#shown = turn;
+      render(content, this);
+    });
   }
 }
 
@@ -54,7 +62,11 @@ customElements.define('later-content', LaterContent);
 
 /** @type {(references: Promise<Loaded> | null, draw: (loaded: Loaded) => unknown) => unknown} */
 const later = (references, draw) =>
-  references ? html`<later-content .content=${references.then(draw)}></later-content>` : nothing;
+  references
+    ? html`<later-content
+        .content=${references.then((loaded) => (loaded === NONE ? undefined : draw(loaded)))}
+      ></later-content>`
+    : nothing;
 
 /**
  * Shows the link to the target of a value, if that is a reference.
