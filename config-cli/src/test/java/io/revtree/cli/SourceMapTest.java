@@ -3,15 +3,19 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
 import io.revtree.json.ValuePositions;
+import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SourceMap;
 import io.revtree.service.yaml.YamlText;
+import io.revtree.value.NestedValue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -140,6 +144,30 @@ class SourceMapTest {
         assertThat(locate(json, "/listeners/web", "config.value.a[1]")).isEqualTo("f:6:89");
         assertThat(locate(map(new YamlText(YAML.replace("\n", end))), "/spares/1", "name"))
                 .isEqualTo("f:32:30");
+    }
+
+    @Test
+    void aTextForAPartOfTheTreeHasLocationsForThatPartAlone() {
+        JsonCodec codec = new JsonCodec(SCHEMA.root());
+        Descriptor listener = SCHEMA.root().findFieldByName("listeners").getMessageType();
+        ConfigPath web = ConfigPath.parse(NestedTree.WEB);
+        JsonSource text = new YamlText("# a route\nname: x");
+        SourceMap.Source source = new SourceMap.Source("f", text, SCHEMA);
+        Message route = codec.read(text, listener.findFieldByName("routes").getMessageType());
+
+        SourceMap added = source.ofAdded(ConfigPath.parse("/spares"), route, () -> 2);
+        assertThat(locate(added, "/spares/2", "name")).isEqualTo("f:2:7");
+        assertThat(locate(added, "/spares/0", "name")).isEqualTo("null");
+
+        SourceMap fields = source.ofFields(web, codec.read(text, listener));
+        assertThat(locate(fields, NestedTree.WEB, "name")).isEqualTo("f:2:7");
+        assertThat(locate(fields, NestedTree.WEB, "port")).isEqualTo("null");
+
+        NestedValue node = NodeValues.of(SCHEMA, codec.read("{\"routes\": [{}]}", listener));
+        SourceMap appended = source.ofValue(web, node.toEdit(FieldPath.parse("routes[+]")), route);
+        assertThat(locate(appended, NestedTree.WEB, "routes[1].name")).isEqualTo("f:2:7");
+        assertThat(locate(appended, NestedTree.WEB, "routes[1].match")).isEqualTo("f:2:1");
+        assertThat(locate(appended, NestedTree.WEB, "routes[0].name")).isEqualTo("null");
     }
 
     @Test
