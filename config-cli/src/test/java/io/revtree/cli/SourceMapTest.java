@@ -170,6 +170,23 @@ class SourceMapTest {
         assertThat(locate(appended, NestedTree.WEB, "routes[0].name")).isEqualTo("null");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /listeners/web | routes[0].name | "api"   | f:10:11
+            /listeners/web | routes[0].name | "ap…    | f:10:11
+            /listeners/web | routes[1].name | "api"   | null
+            /listeners/web | routes[1].match|         | null
+            /spares/1      | name           | "two"   | f:32:30
+            /spares/1      | name           | "one"   | null
+            /listeners/web | name           |         | f:7:9
+            """)
+    void afterAMergeAPositionOnlyCountsWithTheSameValue(String path, String field, String value, String location) {
+        Violation violation = new Violation(path, field, "rule", "message", value);
+
+        assertThat(String.valueOf(map(new YamlText(YAML)).locate(violation, true)))
+                .isEqualTo(location);
+    }
+
     @Test
     void allLookUpsShareOnePassThroughTheTextAndNoneIsMadeWithoutThem() {
         JsonSource text = JsonSource.ofJson(IntStream.range(0, 1000)

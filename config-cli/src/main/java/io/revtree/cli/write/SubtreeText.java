@@ -32,6 +32,7 @@ public final class SubtreeText {
     private final JsonSource text;
     private final String name;
     private @Nullable SourceMap map;
+    private boolean isMerged;
 
     /** Creates a text with the name by which errors and locations call it. */
     public SubtreeText(JsonSource text, String name) {
@@ -41,7 +42,7 @@ public final class SubtreeText {
 
     /** Returns where the text has the value of a violation of the last {@link #put}; null if it does not have the node. */
     public @Nullable SourceLocation locate(Violation violation) {
-        return map == null ? null : map.locate(violation);
+        return map == null ? null : map.locate(violation, isMerged);
     }
 
     /**
@@ -51,6 +52,7 @@ public final class SubtreeText {
      */
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         Place place = tree.head().place(path);
+        isMerged = !base.equals(tree.head().commit().id().toString());
         SourceMap.Source source = new SourceMap.Source(name, text, tree.head().schema());
         try {
             if (place.isContainer()) {

@@ -108,6 +108,14 @@ public final class SourceMap {
      * @return null if the text does not have the node
      */
     public @Nullable SourceLocation locate(Violation violation) {
+        return locate(violation, false);
+    }
+
+    /**
+     * Returns a location as {@link #locate(Violation)} does, for a text that may have been merged with other commits. These can move
+     * the elements of a list, so a path with a position only has a location if the text has the violation's value there.
+     */
+    public @Nullable SourceLocation locate(Violation violation, boolean isMerged) {
         ConfigPath node;
         try {
             node = ConfigPath.parse(violation.path());
@@ -122,8 +130,13 @@ public final class SourceMap {
         }
         Part part = top;
         Iterator<String> below = node.segments().listIterator(path.segments().size());
+        boolean hasPosition = false;
         while (part != null && below.hasNext()) {
+            hasPosition |= part instanceof Container container && container.isList;
             part = part.child(below.next());
+        }
+        if (isMerged && part instanceof Node reached && reached.mayBeAnother(violation, hasPosition)) {
+            return null;
         }
         ValuePositions found = part == null ? null : part.find(violation.field());
         return found == null ? null : new SourceLocation(source.name, found.position());
@@ -181,11 +194,28 @@ public final class SourceMap {
         public ValuePositions find(String field) {
             return values.follow(values.way(field), written);
         }
+
+        /** Returns whether a violation is at a position, and its value is not known to be the one in the text. */
+        boolean mayBeAnother(Violation violation, boolean hasPosition) {
+            Deque<NestedValue> way = values.way(violation.field());
+            if (!hasPosition && way.stream().allMatch(value -> value.position() < 0)) {
+                return false;
+            }
+            String refused = violation.value();
+            if (refused == null || way.isEmpty()) {
+                return true;
+            }
+            String own = way.getLast().orDefault().json();
+            return refused.endsWith("…")
+                    ? !own.startsWith(refused.substring(0, refused.length() - 1))
+                    : !own.equals(refused);
+        }
     }
 
     private static final class Container implements Part {
         private final Schema schema;
         private final NodeType type;
+        private final boolean isList;
         private final List<?> messages;
         private final List<ValuePositions> written;
         private final Map<String, Integer> positions = new HashMap<>();
@@ -198,6 +228,7 @@ public final class SourceMap {
             this.messages = messages;
             this.written = written;
             ChildField field = Objects.requireNonNull(place.field());
+            this.isList = field.key().isPosition();
             for (int i = 0; i < written.size(); i++) {
                 Message child = (Message) messages.get(i);
                 positions.put(field.key().format(SchemaPlace.keyOf(field, child, (int) first + i, field.name())), i);
