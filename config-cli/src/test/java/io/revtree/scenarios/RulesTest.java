@@ -81,6 +81,11 @@ class RulesTest {
     }
 
     @Test
+    void outgoingReferencesComeWithoutASearchForIncomingOnes() {
+        assertThat(http("/v1/references?path=/ports/a&outgoing=true").keySet()).containsExactly("containers", "from");
+    }
+
+    @Test
     void aCheckTellsATreeWithoutViolationsFromOneWithoutRules() {
         stage.serverShell("rita").run("check").isNote("no violations");
 
@@ -100,7 +105,7 @@ class RulesTest {
         try (ConfigRoot root = stage.open()) {
             EditedNodes nodes = new EditedNodes(new RootService(root, false).head(null));
             nodes.accept(moved);
-            nodes.addReferrers();
+            nodes.addReferrers(moved);
             return nodes.addedTo(0, 1, Long.MAX_VALUE);
         }
     }

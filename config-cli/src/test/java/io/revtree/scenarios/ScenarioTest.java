@@ -809,7 +809,7 @@ class ScenarioTest {
     @Scenario
     void aMergeOfTighterRulesKeepsViolationsOnlyOnRequest() {
         enterRules("ada");
-        assertRefused(REFUSED, merge("strict")).containsExactly(VLAN_200);
+        assertRefused(REFUSED, merge("strict"), "--keep-violations").containsExactly(VLAN_200);
         commit(merge("strict").keepViolations());
         assertThat(door.check("main")).containsExactly(VLAN_200);
     }

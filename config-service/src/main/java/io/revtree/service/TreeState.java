@@ -103,9 +103,10 @@ public interface TreeState {
      * Reports the references to a place and to the nodes below it, while they are found.
      *
      * @param path the node or the container
+     * @param limit the number of references after which the search ends; {@link Integer#MAX_VALUE} for all
      * @param out takes each reference
      */
-    void referencesTo(String path, Consumer<Reference> out);
+    void referencesTo(String path, int limit, Consumer<Reference> out);
 
     /**
      * Returns the references that the own fields of a node make.

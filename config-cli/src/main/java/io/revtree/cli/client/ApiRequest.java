@@ -18,6 +18,7 @@ final class ApiRequest {
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final Map<String, String> parameters = new HashMap<>();
     private String body = "";
+    private boolean hasTimeout = true;
 
     ApiRequest(String method, String route) {
         this.method = method;
@@ -56,6 +57,16 @@ final class ApiRequest {
     ApiRequest body(String json) {
         body = json;
         return header("Content-Type", "application/json");
+    }
+
+    /** Lets the answer take any time, for a request that reads a whole tree and may find nothing to send. */
+    ApiRequest withoutTimeout() {
+        hasTimeout = false;
+        return this;
+    }
+
+    boolean hasTimeout() {
+        return hasTimeout;
     }
 
     String method() {

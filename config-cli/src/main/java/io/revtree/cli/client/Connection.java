@@ -122,7 +122,8 @@ final class Connection {
             http.setRequestMethod(request.method());
             http.setInstanceFollowRedirects(false);
             http.setConnectTimeout((int) address.connectTimeout().toMillis());
-            http.setReadTimeout((int) address.requestTimeout().toMillis());
+            http.setReadTimeout(
+                    request.hasTimeout() ? (int) address.requestTimeout().toMillis() : 0);
             http.setRequestProperty("Accept", type);
             http.setRequestProperty(BinaryValues.HEADER, BinaryValues.FORM);
             http.setRequestProperty(BinaryValues.KNOWN_HEADER, answers.schemas().ids());

@@ -115,7 +115,10 @@ record Refusals(String server, boolean hasToken, Answers answers) {
                         detail.startsWith(path + ": ") ? detail.substring(path.length() + 2) : detail);
             }
             case VIOLATIONS ->
-                new RuleViolationException(Answers.violations(problem), Answers.number(problem, "violation_count"));
+                new RuleViolationException(
+                        Answers.violations(problem),
+                        Answers.number(problem, "violation_count"),
+                        Objects.requireNonNullElse(Answers.textOrNull(problem, "remedy"), ""));
             case UNEXPECTED_CHANGE ->
                 new UnexpectedChangeException(ChangeId.parse(request.parameter("expect")), answers.preview(problem));
             default -> reason.exception(Answers.textOrNull(problem, "path"), Answers.text(problem, "detail"));

@@ -194,20 +194,21 @@ class RemoteState implements TreeState {
     }
 
     @Override
-    public void referencesTo(String path, Consumer<Reference> out) {
-        forEach(read("references", path), "to", item -> out.accept(Answers.reference(item)));
+    public void referencesTo(String path, int limit, Consumer<Reference> out) {
+        forEach(read("references", path).with("limit", limit), "to", item -> out.accept(Answers.reference(item)));
     }
 
     @Override
     public List<Reference> referencesFrom(String path) {
         return connection.json(
-                read("references", path).with("limit", 0), answer -> Answers.list(answer, "from", Answers::reference));
+                read("references", path).flag("outgoing", true),
+                answer -> Answers.list(answer, "from", Answers::reference));
     }
 
     @Override
     public Map<String, String> referredContainers(String path) {
         return connection.json(
-                read("references", path).with("limit", 0),
+                read("references", path).flag("outgoing", true),
                 answer -> Answers.member(answer, "containers").getAsJsonObject().entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, entry -> entry.getValue().getAsString())));
@@ -216,7 +217,9 @@ class RemoteState implements TreeState {
     /** Passes on each item of a list that comes in one answer, however long it is. */
     private void forEach(ApiRequest request, String list, Consumer<JsonObject> action) {
         try (SpooledAnswer answer = connection.send(
-                request, "application/json", response -> new SpooledAnswer(Connection.body(response)))) {
+                request.withoutTimeout(),
+                "application/json",
+                response -> new SpooledAnswer(Connection.body(response)))) {
             answer.forEach(list, item -> action.accept(item.getAsJsonObject()));
         } catch (IOException e) {
             throw new StoreException("a temporary file was not closed: " + e.getMessage(), e);

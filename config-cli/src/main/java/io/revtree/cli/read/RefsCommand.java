@@ -42,7 +42,7 @@ public final class RefsCommand extends ReadCommand {
             }
             state.referencesFrom(path).forEach(print);
         } else {
-            state.referencesTo(path, print);
+            state.referencesTo(path, Integer.MAX_VALUE, print);
         }
     }
 }

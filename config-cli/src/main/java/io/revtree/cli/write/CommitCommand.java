@@ -133,7 +133,7 @@ public abstract class CommitCommand extends ServiceCommand {
                     Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictAdvice(), e);
         } catch (RuleViolationException e) {
             print(e.violations(), out);
-            throw new CommandFault(ViolationLines.refusal(e), e);
+            throw new CommandFault(ViolationLines.refusal(e) + (e.remedy().isEmpty() ? "" : "; " + e.remedy()), e);
         } catch (UnexpectedChangeException e) {
             ConfigPreview now = e.preview();
             now.changes().forEach(tree.changeLines(out, false)::print);

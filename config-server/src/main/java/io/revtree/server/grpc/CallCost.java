@@ -58,13 +58,15 @@ record CallCost(Exchange exchange, long workBytesMax) {
             return cost;
         }
         EditedNodes nodes = new EditedNodes(head);
-        boolean hasMove = false;
         CodedInputStream edits = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
         while (skipTo(EDIT_TAG, edits)) {
             int outer = edits.pushLimit(edits.readRawVarint32());
+            String path = null;
+            boolean isMove = false;
             for (int tag = edits.readTag(); tag != 0; tag = edits.readTag()) {
                 if (tag == PATH_TAG) {
-                    nodes.accept(edits.readString());
+                    path = edits.readString();
+                    nodes.accept(path);
                 } else if (tag == SET_TAG) {
                     cost += ofJson(FieldEdit.parseFrom(edits.readBytes()).getJson());
                 } else if (tag == ASSIGN_TAG) {
@@ -72,14 +74,14 @@ record CallCost(Exchange exchange, long workBytesMax) {
                             .mapToLong(CallCost::ofAssignment)
                             .sum();
                 } else {
-                    hasMove |= tag == MOVE_TAG;
+                    isMove |= tag == MOVE_TAG;
                     edits.skipField(tag);
                 }
             }
+            if (isMove && path != null) {
+                nodes.addReferrers(path);
+            }
             edits.popLimit(outer);
-        }
-        if (hasMove) {
-            nodes.addReferrers();
         }
         return nodes.addedTo(cost, EditedNodes.PER_EDITED_BYTE, workBytesMax);
     }

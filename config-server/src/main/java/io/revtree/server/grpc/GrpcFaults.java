@@ -121,6 +121,7 @@ final class GrpcFaults {
                             .build()));
         } else if (fault instanceof RuleViolationException refused) {
             details.setViolationCount(refused.violationCount())
+                    .setRemedy(refused.remedy())
                     .addAllViolations(first(
                             refused.violations().stream().map(TreeMessages::violation),
                             whole -> whole.toBuilder()

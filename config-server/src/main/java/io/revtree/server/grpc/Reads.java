@@ -164,7 +164,7 @@ final class Reads {
         if (request.getOutgoing()) {
             state.referencesFrom(path).forEach(send);
         } else {
-            state.referencesTo(path, send);
+            state.referencesTo(path, Integer.MAX_VALUE, send);
         }
     }
 

@@ -31,8 +31,8 @@ public record BodyCosts(long workBytesMax) {
         EditedNodes nodes = new EditedNodes(head);
         if (isForNode || !path.isEmpty()) {
             nodes.accept(path.isEmpty() ? "/" : path);
-        } else if (JsonCost.forEachEditedPath(body, nodes)) {
-            nodes.addReferrers();
+        } else {
+            JsonCost.forEachEditedPath(body, nodes, nodes::addReferrers);
         }
         boolean mayPatch = !isForNode || call.method().equals("PATCH");
         return nodes.addedTo(cost, mayPatch ? EditedNodes.PER_PATCHED_BYTE : EditedNodes.PER_EDITED_BYTE, workBytesMax);

@@ -61,7 +61,13 @@ public final class JsonCost {
     /** True if an edit has a field path, which can lead into free JSON. */
     private boolean hasFieldPath;
 
-    private boolean hasMove;
+    private Consumer<String> movedPaths = path -> {};
+
+    /** The path of the edit that is scanned; null until it is found. */
+    private @Nullable String editedPath;
+
+    /** True if the edit that is scanned has a new path. */
+    private boolean isMove;
 
     /** The depth of the member whose value is free-form; greater than all outside of such a value. */
     private int freeFormDepth = Integer.MAX_VALUE;
@@ -111,11 +117,11 @@ public final class JsonCost {
         return cost + encoded + (long) yaml.length() * PER_BYTE_OF_YAML;
     }
 
-    /** Passes on the path of each edit in the body of a commit. Returns whether an edit is a move. */
-    static boolean forEachEditedPath(byte[] json, Consumer<String> action) {
-        JsonCost body = new JsonCost(json, null, action);
+    /** Passes on the path of each edit in the body of a commit. That of a move goes to both consumers. */
+    static void forEachEditedPath(byte[] json, Consumer<String> edited, Consumer<String> moved) {
+        JsonCost body = new JsonCost(json, null, edited);
+        body.movedPaths = moved;
         long unused = body.scan();
-        return body.hasMove;
     }
 
     private long scan() {
@@ -133,6 +139,9 @@ public final class JsonCost {
                     isOpaque = false;
                 }
                 case '}', ']' -> {
+                    if (depth == EDIT_DEPTH) {
+                        endEdit();
+                    }
                     depth--;
                     isOpaque = false;
                 }
@@ -147,6 +156,14 @@ public final class JsonCost {
             }
         }
         return cost + (long) (((long) json.length * PER_BYTE + stringBytes * PER_BYTE_OF_STRING) * (isWide ? WIDE : 1));
+    }
+
+    private void endEdit() {
+        if (isMove && editedPath != null) {
+            movedPaths.accept(editedPath);
+        }
+        isMove = false;
+        editedPath = null;
     }
 
     /** Counts a name or a string value, and returns where its closing quote is. */
@@ -173,9 +190,10 @@ public final class JsonCost {
             isOpaque = types != null && length <= NAME_BYTES_MAX && types.isOpaque(text(start, length));
         }
         if (member.equals("path") && depth == EDIT_DEPTH && length <= PATH_BYTES_MAX) {
-            editedPaths.accept(text(start, length));
+            editedPath = text(start, length);
+            editedPaths.accept(editedPath);
         }
-        hasMove |= member.equals("to") && depth == EDIT_DEPTH;
+        isMove |= member.equals("to") && depth == EDIT_DEPTH;
         hasFieldPath |= member.equals("field") && depth == EDIT_DEPTH;
         boolean isEncoded = member.equals("@unknown") || (member.equals("@base64") && !isOpaque);
         cost += prices.scalar + (isEncoded ? (long) length * PER_BYTE_OF_ENCODED_FIELDS : 0);

@@ -79,6 +79,9 @@ public final class Problem {
             out.name("container").value(shifted.container());
         } else if (fault instanceof RuleViolationException refused) {
             TreeJson.violations(out, refused.violations(), refused.violationCount());
+            if (!refused.remedy().isEmpty()) {
+                out.name("remedy").value(refused.remedy());
+            }
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             ConfigPreview now = unexpected.preview();
             TreeJson.changeId(out, now.changeId());

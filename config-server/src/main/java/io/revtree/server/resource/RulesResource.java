@@ -38,6 +38,7 @@ final class RulesResource {
     static Reply references(Call call) {
         TreeState state = call.state();
         String path = call.parameters().required("path");
+        boolean isOutgoingOnly = call.parameters().flag("outgoing");
         int limit = limit(call);
         call.parameters().refuseOthers();
         Map<String, String> containers = new TreeMap<>(state.referredContainers(path));
@@ -53,9 +54,12 @@ final class RulesResource {
                         outgoing(out, from, state, path);
                     }
                     out.endArray();
+                    if (isOutgoingOnly) {
+                        return;
+                    }
                     long count = StreamedList.<Reference>write(
                             out.name("to"),
-                            each -> state.referencesTo(path, each),
+                            each -> state.referencesTo(path, Integer.MAX_VALUE, each),
                             limit,
                             (item, reference) -> begin(item, reference).endObject());
                     out.name("to_count").value(count);

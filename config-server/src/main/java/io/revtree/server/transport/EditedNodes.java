@@ -4,9 +4,7 @@ import io.revtree.ConfigException;
 import io.revtree.Reference;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Write;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -29,8 +27,9 @@ public final class EditedNodes implements Consumer<String> {
     private static final Object PARSING = new Object();
 
     private final TreeState state;
-    private final List<String> paths = new ArrayList<>();
     private final Set<String> referrers = new HashSet<>();
+    private int count;
+    private int referenceCount;
     private long bytes;
 
     public EditedNodes(TreeState state) {
@@ -39,34 +38,32 @@ public final class EditedNodes implements Consumer<String> {
 
     @Override
     public void accept(String path) {
-        if (paths.size() < Write.EDITS_MAX) { // a commit with more is refused
-            paths.add(path);
+        if (++count <= Write.EDITS_MAX) { // a commit with more is refused
             bytes += size(path);
         }
     }
 
-    /** Adds the nodes that refer to the edited ones, for a request with a move. */
-    public void addReferrers() {
-        for (String path : Set.copyOf(paths)) {
-            try {
-                if (!hasManyReferrers()) {
-                    state.referencesTo(path, this::addReferrer);
-                }
-            } catch (ConfigException | IllegalArgumentException e) {
-                // The path is malformed, which the edit itself finds out.
+    /** Adds the nodes that refer to a moved one. */
+    public void addReferrers(String moved) {
+        try {
+            if (count <= Write.EDITS_MAX && !hasManyReferences()) {
+                state.referencesTo(moved, Write.EDITS_MAX + 1 - referenceCount, this::addReferrer);
             }
+        } catch (ConfigException | IllegalArgumentException e) {
+            // The path is malformed, which the edit itself finds out.
         }
     }
 
     private void addReferrer(Reference reference) {
-        if (!hasManyReferrers() && referrers.add(reference.path())) {
+        referenceCount++;
+        if (referrers.add(reference.path())) {
             bytes += REFERRER_BYTES + size(reference.path());
         }
     }
 
-    /** Returns whether there are more referrers than are worth reading. Such a request is worked on alone. */
-    private boolean hasManyReferrers() {
-        return referrers.size() > Write.EDITS_MAX;
+    /** Returns whether there are more references than are worth reading. Such a request is worked on alone. */
+    private boolean hasManyReferences() {
+        return referenceCount > Write.EDITS_MAX;
     }
 
     private int size(String path) {
@@ -87,6 +84,6 @@ public final class EditedNodes implements Consumer<String> {
      * on alone.
      */
     public long addedTo(long bodyCost, int perByte, long workBytesMax) {
-        return hasManyReferrers() ? workBytesMax : Math.min(bodyCost + bytes * perByte, workBytesMax);
+        return hasManyReferences() ? workBytesMax : Math.min(bodyCost + bytes * perByte, workBytesMax);
     }
 }

@@ -151,9 +151,9 @@ class SnapshotState implements TreeState {
     }
 
     @Override
-    public void referencesTo(String path, Consumer<Reference> out) {
+    public void referencesTo(String path, int limit, Consumer<Reference> out) {
         try (Stream<Reference> references = snapshot.referencesTo(path)) {
-            references.forEachOrdered(out);
+            references.limit(limit).forEachOrdered(out);
         }
     }
 
