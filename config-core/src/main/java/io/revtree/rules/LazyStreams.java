@@ -26,7 +26,8 @@ final class LazyStreams {
                     @Override
                     public boolean tryAdvance(Consumer<? super R> action) {
                         while (!current.tryAdvance(action)) {
-                            if (!parts.tryAdvance(part -> current = inner.apply(part).spliterator())) {
+                            if (!parts.tryAdvance(
+                                    part -> current = inner.apply(part).spliterator())) {
                                 return false;
                             }
                         }

@@ -1,6 +1,5 @@
 package io.revtree.rules;
 
-import java.util.stream.Stream;
 import io.revtree.prolly.Difference;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -161,7 +161,8 @@ final class References {
             found = isContainer ? Stream.empty() : Stream.of(top);
         } else if (isContainer) {
             String name = spelled.segments().get(spelled.segments().size() - 1);
-            found = targetWalk.within(top, node, Objects.requireNonNull(top.type().child(name)));
+            found = targetWalk.within(
+                    top, node, Objects.requireNonNull(top.type().child(name)));
         } else {
             found = targetWalk.from(top, node);
         }

@@ -6,6 +6,7 @@ import io.revtree.tree.Node;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -63,12 +64,16 @@ final class UniqueValues {
             return;
         }
         NodePlace member = pair.place().member();
-        for (MarkedFields.Value value : fields.in(node)) {
-            String term = term(pair.place(), value);
-            if (member == null || term == null) {
-                return;
-            }
-            ValueIndex.State known = index.of(state);
+        List<MarkedFields.Value> values = fields.in(node);
+        if (member == null || values.isEmpty()) {
+            return;
+        }
+        ValueIndex.State known = index.of(state);
+        if (!known.mayHaveTwins) {
+            return;
+        }
+        for (MarkedFields.Value value : values) {
+            String term = Objects.requireNonNull(term(pair.place(), value));
             known.candidates(term)
                     .filter(other -> !member.equals(other.member())
                             && known.occurrences(other, term).findAny().isPresent())

@@ -13,12 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +101,7 @@ final class ValueIndex {
     }
 
     private State build(Tree tree) {
-        return new State(tree, PersistentSortedMap.empty(Entry::hash))
+        return new State(tree, PersistentSortedMap.empty(Entry::hash), false)
                 .changed(tree, pairs -> walk.between(null, tree, pairs));
     }
 
@@ -141,7 +138,11 @@ final class ValueIndex {
         private final Tree tree;
         private final PersistentSortedMap<Entry, Boolean> entries;
 
-        private State(Tree tree, PersistentSortedMap<Entry, Boolean> entries) {
+        /** False if no two nodes have the same term, which spares an import one search for each unique value. */
+        final boolean mayHaveTwins;
+
+        private State(Tree tree, PersistentSortedMap<Entry, Boolean> entries, boolean mayHaveTwins) {
+            this.mayHaveTwins = mayHaveTwins;
             this.tree = tree;
             this.entries = entries;
         }
@@ -168,9 +169,9 @@ final class ValueIndex {
         }
 
         private State changed(Tree next, Consumer<Consumer<NodePair>> changes) {
-            Editor editor = new Editor(entries);
+            Editor editor = new Editor(this);
             changes.accept(editor);
-            return new State(next, editor.entries);
+            return new State(next, editor.entries, editor.mayHaveTwins);
         }
     }
 
@@ -179,17 +180,27 @@ final class ValueIndex {
 
         private final EditOwner owner = new EditOwner();
         private PersistentSortedMap<Entry, Boolean> entries;
+        private boolean mayHaveTwins;
 
-        Editor(PersistentSortedMap<Entry, Boolean> entries) {
-            this.entries = entries;
+        Editor(State start) {
+            this.entries = start.entries;
+            this.mayHaveTwins = start.mayHaveTwins;
         }
 
         @Override
         public void accept(NodePair pair) {
             if (!fields.areKept(pair)) {
                 each(pair.place(), pair.before(), entry -> entries = entries.without(entry));
-                each(pair.place(), pair.after(), entry -> entries = entries.put(entry, true, owner));
+                each(pair.place(), pair.after(), this::add);
             }
+        }
+
+        private void add(Entry entry) {
+            if (!mayHaveTwins) {
+                var from = entries.ascendingFrom(new Entry(entry.hash, first));
+                mayHaveTwins = from.hasNext() && from.next().getKey().hash == entry.hash;
+            }
+            entries = entries.put(entry, true, owner);
         }
 
         private void each(NodePlace place, @Nullable Node node, Consumer<Entry> action) {
