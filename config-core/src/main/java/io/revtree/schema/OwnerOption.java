@@ -209,6 +209,11 @@ enum OwnerOption {
         return this == REFERS_TO || this == UNIQUE;
     }
 
+    /** Returns whether the option is a rule on a field, a oneof or a message. */
+    boolean isRule() {
+        return impliesRules() || (isValueRule() && this != PREDEFINED_RULE);
+    }
+
     /** Returns whether the option extends this kind of options. */
     boolean standsIn(Message options) {
         return options.getDescriptorForType() == target.options;

@@ -3,12 +3,17 @@ package io.revtree.schema;
 import static io.revtree.schema.OwnerOption.OFF;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -228,38 +234,71 @@ public final class OwnerOptions {
 
     /** Returns the set options in the names of another version of their types, as far as they fit it. */
     OwnerOptions carried(SchemaTypes from, SchemaTypes to) {
-        Map<Place, String> carried = new HashMap<>();
-        eachCarried(from, to, (place, there) -> carried.put(there.getKey(), there.getValue()));
-        return new OwnerOptions(carried);
+        return carried(from, to, lost -> {});
     }
 
     /** Returns the rules that have no place in another version of their types, or do not fit it, for people. */
     List<String> rulesLostIn(SchemaTypes from, SchemaTypes to) {
-        OwnerOptions lost = set().filter((place, value) -> place.option().impliesRules()
-                || (place.option().isValueRule() && place.option() != OwnerOption.PREDEFINED_RULE));
-        lost.eachCarried(from, to, (place, there) -> lost.values.remove(place));
-        return lost.values.keySet().stream()
-                .map(place -> place.option().label() + " of " + place.name())
-                .distinct()
-                .toList();
+        Set<String> lost = new LinkedHashSet<>();
+        OwnerOptions unused =
+                rules().carried(from, to, place -> lost.add(place.option().label() + " of " + place.name()));
+        return List.copyOf(lost);
     }
 
-    private void eachCarried(SchemaTypes from, SchemaTypes to, BiConsumer<Place, Map.Entry<Place, String>> action) {
+    /** A rule goes to every type that reads the values of its own; any other option goes to the first. */
+    private OwnerOptions carried(SchemaTypes from, SchemaTypes to, Consumer<Place> lost) {
         if (values.isEmpty()) {
-            return;
+            return this;
         }
+        Map<Place, String> carried = new HashMap<>();
         UnaryOperator<@Nullable GenericDescriptor> counterparts = from.counterpartsIn(to);
+        Map<String, Set<Descriptor>> successors = from.successorsIn(to);
         set().values.forEach((place, value) -> {
+            OwnerOption option = place.option();
             GenericDescriptor here = place.in(from);
-            GenericDescriptor there = counterparts.apply(here);
-            if (here != null && there != null) {
-                Place moved = new Place(place.option(), there.getFullName());
-                String carried = place.option().carried(value, here, from, counterparts);
-                if (!carried.equals(OFF) && problem(moved, carried, to) == null) {
-                    action.accept(place, Map.entry(moved, carried));
+            if (here == null) {
+                return; // Its message is hidden by another one of the same name.
+            }
+            List<@Nullable GenericDescriptor> targets = new ArrayList<>();
+            targets.add(counterparts.apply(here));
+            if (option.isRule()) {
+                successors
+                        .getOrDefault(SchemaTypes.owner(here).getFullName(), Set.of())
+                        .forEach(type -> targets.add(SchemaTypes.within(type, here)));
+            }
+            String renamed = option.carried(value, here, from, counterparts);
+            for (GenericDescriptor there : targets) {
+                Place moved = there == null ? null : new Place(option, there.getFullName());
+                if (moved != null && !renamed.equals(OFF) && problem(moved, renamed, to) == null) {
+                    carried.put(moved, renamed);
+                } else {
+                    lost.accept(place);
                 }
             }
         });
+        return new OwnerOptions(carried);
+    }
+
+    /** Returns the rules on fields, oneofs and messages that are set. */
+    OwnerOptions rules() {
+        return filter((place, value) -> place.option().isRule() && !value.equals(OFF));
+    }
+
+    /** Returns the rules by the full name of their message, in a form that does not depend on names of fields. */
+    Map<String, Set<String>> rulesByType(SchemaTypes types) {
+        Map<String, Set<String>> byType = new HashMap<>();
+        rules().values.forEach((place, value) -> {
+            GenericDescriptor at = place.in(types);
+            if (at == null) {
+                return;
+            }
+            int number = at instanceof FieldDescriptor field
+                    ? field.getNumber()
+                    : at instanceof OneofDescriptor oneof ? oneof.getField(0).getNumber() : 0;
+            byType.computeIfAbsent(SchemaTypes.owner(at).getFullName(), name -> new HashSet<>())
+                    .add(place.option() + " " + number + " " + value);
+        });
+        return byType;
     }
 
     /** Returns the options on those declarations of their own types that an older version lacks. */

@@ -23,7 +23,7 @@ final class ReferencePath {
     private final SchemaTypes types;
     private final List<FieldDescriptor> childFields;
 
-    /** Creates the resolver of paths in a tree with these types. */
+    /** Creates the resolver of paths in trees with these types. */
     ReferencePath(SchemaTypes types) {
         this.types = types;
         this.childFields = types.childFields();

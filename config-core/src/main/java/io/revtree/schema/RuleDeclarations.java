@@ -43,7 +43,8 @@ public final class RuleDeclarations {
         this.files = files;
     }
 
-    static boolean isPredefinedRule(FieldDescriptorProtoOrBuilder extension) {
+    /** Returns whether an extension is a predefined rule of protovalidate. */
+    public static boolean isPredefinedRule(FieldDescriptorProtoOrBuilder extension) {
         return extension.getExtendee().startsWith(".buf.validate.");
     }
 

@@ -32,7 +32,7 @@ final class RuledTypes {
 
     /**
      * Returns files with the stored messages and enums that they lack, or of which they have older versions. A file
-     * that they lack is added if it has options, or if an addition needs it.
+     * that they lack is added if it has options or types that can hold rules, or if an addition needs it.
      */
     static FileDescriptorSet add(
             FileDescriptorSet files,
@@ -48,6 +48,10 @@ final class RuledTypes {
                 .filter(place -> ruled.counterparts.apply(place) == null)
                 .map(place -> place.getFile().getName())
                 .collect(Collectors.toCollection(HashSet::new));
+        storedTypes.reaching(storedOptions.rulesByType(storedTypes).keySet()).stream()
+                .map(storedTypes.byName()::get)
+                .filter(type -> type != null && ruled.counterparts.apply(type) == null)
+                .forEach(type -> needed.add(type.getFile().getName()));
         for (FileDescriptorProto file : stored.getFileList()) {
             FileDescriptorProto own = all.get(file.getName());
             if (own != null && !file.getName().startsWith("google/protobuf/")) {

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +96,8 @@ record SchemaTypes(
 
     /**
      * Returns a function from a declaration of these types to the same one in another version, or to null if that
-     * lacks it. Fields and predefined rules are matched by number, and oneofs by their members. Messages are matched by name, or else by the fields that hold them.
+     * lacks it. Fields and predefined rules are matched by number, and oneofs by their members.
+     * Messages are matched by name, or else by the fields that hold them.
      */
     UnaryOperator<@Nullable GenericDescriptor> counterpartsIn(SchemaTypes other) {
         Map<String, Descriptor> same = new HashMap<>(other.byName);
@@ -113,19 +116,84 @@ record SchemaTypes(
             }
         }
         return place -> {
-            if (place instanceof FieldDescriptor field) {
-                return field.isExtension() ? other.rules.counterpart(field) : counterpart(field, same);
+            if (place instanceof FieldDescriptor field && field.isExtension()) {
+                return other.rules.counterpart(field);
             }
-            if (place instanceof OneofDescriptor oneof) {
-                return oneof.getFields().stream()
-                        .map(member -> counterpart(member, same))
-                        .filter(member -> member != null && member.getRealContainingOneof() != null)
-                        .findFirst()
-                        .map(FieldDescriptor::getRealContainingOneof)
-                        .orElse(null);
-            }
-            return place == null ? null : same.get(place.getFullName());
+            Descriptor owner = place == null ? null : same.get(owner(place).getFullName());
+            return place == null || owner == null ? null : within(owner, place);
         };
+    }
+
+    /**
+     * Returns all types of another version that read the values of each of these types, by its full name. There are
+     * several if the fields that hold a type have different types there.
+     */
+    Map<String, Set<Descriptor>> successorsIn(SchemaTypes other) {
+        Map<String, Set<Descriptor>> successors = new TreeMap<>();
+        Deque<Map.Entry<Descriptor, Descriptor>> open = new ArrayDeque<>();
+        byName.forEach((name, type) -> {
+            Descriptor same = other.byName.get(name);
+            if (same != null) {
+                open.add(Map.entry(type, same));
+            }
+        });
+        while (!open.isEmpty()) {
+            Map.Entry<Descriptor, Descriptor> pair = open.remove();
+            if (successors
+                    .computeIfAbsent(pair.getKey().getFullName(), name -> new LinkedHashSet<>())
+                    .add(pair.getValue())) {
+                for (FieldDescriptor field : pair.getKey().getFields()) {
+                    FieldDescriptor there = pair.getValue().findFieldByNumber(field.getNumber());
+                    if (there != null && isMessage(field) && isMessage(there)) {
+                        open.add(Map.entry(field.getMessageType(), there.getMessageType()));
+                    }
+                }
+            }
+        }
+        return successors;
+    }
+
+    /** Returns the full names of some types and of all types whose values can hold one of them, or an Any. */
+    Set<String> reaching(Set<String> names) {
+        Map<String, List<String>> holders = new HashMap<>();
+        byName.forEach((name, type) -> type.getFields().stream()
+                .filter(SchemaTypes::isMessage)
+                .forEach(field -> holders.computeIfAbsent(
+                                field.getMessageType().getFullName(), held -> new ArrayList<>())
+                        .add(name)));
+        Set<String> found = new HashSet<>(names);
+        found.add("google.protobuf.Any");
+        Deque<String> open = new ArrayDeque<>(found);
+        while (!open.isEmpty()) {
+            holders.getOrDefault(open.remove(), List.of()).stream()
+                    .filter(found::add)
+                    .forEach(open::add);
+        }
+        return found;
+    }
+
+    static boolean isMessage(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+    }
+
+    /** Returns the message that has a field or a oneof, or the message itself. */
+    static Descriptor owner(GenericDescriptor place) {
+        return place instanceof FieldDescriptor field
+                ? field.getContainingType()
+                : place instanceof OneofDescriptor oneof ? oneof.getContainingType() : (Descriptor) place;
+    }
+
+    /** Returns the counterpart of a field, a oneof or a message in another version of its message; null for none. */
+    static @Nullable GenericDescriptor within(Descriptor version, GenericDescriptor place) {
+        if (place instanceof OneofDescriptor oneof) {
+            return oneof.getFields().stream()
+                    .map(member -> version.findFieldByNumber(member.getNumber()))
+                    .filter(member -> member != null && member.getRealContainingOneof() != null)
+                    .findFirst()
+                    .map(FieldDescriptor::getRealContainingOneof)
+                    .orElse(null);
+        }
+        return place instanceof FieldDescriptor field ? version.findFieldByNumber(field.getNumber()) : version;
     }
 
     private static @Nullable FieldDescriptor counterpart(FieldDescriptor field, Map<String, Descriptor> same) {

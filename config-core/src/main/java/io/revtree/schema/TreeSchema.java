@@ -253,19 +253,19 @@ public final class TreeSchema {
         return new TreeSet<>(options.of(OwnerOption.UNIQUE).keySet());
     }
 
-    /** Returns whether every tree has the same violations by both schemas. It returns false in doubt. */
-    public boolean hasSameRulesAs(TreeSchema other) {
-        return (!hasRules && !other.hasRules) || Arrays.equals(storedBody, other.storedBody);
+    /** Returns whether every tree has the same violations by this schema as by an earlier one; false in doubt. */
+    public boolean hasSameRulesAs(TreeSchema earlier) {
+        if (!hasRules || !earlier.hasRules) {
+            return hasRules == earlier.hasRules;
+        }
+        return Arrays.equals(storedBody, earlier.storedBody)
+                || new RuleComparison(earlier.types, earlier.options, types).isSame(options);
     }
 
     /** Returns the schema as a compiler of rules on values takes it. */
     public RuleCompiler.Source ruleSource() {
-        Set<String> nodeTypes = new TreeSet<>(Set.of(root.fullName()));
         Set<String> childFields = new TreeSet<>();
-        for (FieldDescriptor child : types.childFields()) {
-            childFields.add(child.getFullName());
-            nodeTypes.add(child.getMessageType().getFullName());
-        }
+        types.childFields().forEach(child -> childFields.add(child.getFullName()));
         Set<String> unstored = types.byName().values().stream()
                 .flatMap(type -> type.getFields().stream())
                 .filter(types::isRealTime)
@@ -310,13 +310,15 @@ public final class TreeSchema {
     /**
      * Returns whether this schema takes the place of another one in a tree that programs with both schemas write. It
      * does if it has everything that the other one has, and more: fields or enum values, or else annotations and
-     * {@code optional}. Of schemas that differ only in names or packing, the first one stays.
+     * {@code optional} that alter no rule. Of schemas that differ only in names or packing, the first one stays.
      */
     public boolean replaces(TreeSchema other) {
         if (!extendsOrEquals(other)) {
             return false;
         }
-        return !other.extendsOrEquals(this) || AnnotationComparison.saysMore(this, other);
+        return !other.extendsOrEquals(this)
+                || (AnnotationComparison.saysMore(this, other)
+                        && other.rulesAlteredIn(this).isEmpty());
     }
 
     /** Returns whether this schema has every field and every enum value of the other one. */
@@ -478,13 +480,19 @@ public final class TreeSchema {
     }
 
     private List<String> rulesLostIn(TreeSchema version) {
-        return hasRules ? options.rulesLostIn(types, version.types) : List.of();
+        List<String> lost = new ArrayList<>(rulesAlteredIn(version));
+        lost.addAll(hasRules ? options.rulesLostIn(types, version.types) : List.of());
+        return lost;
+    }
+
+    private List<String> rulesAlteredIn(TreeSchema version) {
+        return hasRules ? new RuleComparison(types, options, version.types).altered() : List.of();
     }
 
     private static void refuseLoss(List<String> rules) {
         if (!rules.isEmpty()) {
             throw new SchemaMismatchException("the tree would lose the " + SchemaProblems.firstOf(rules)
-                    + ", for which the newer schema has no place; add what it lacks, or change the rules first, with"
+                    + ", for which the newer schema has no equal place; store a schema that fits both first, with"
                     + " revtree schema");
         }
     }

@@ -222,13 +222,15 @@ public final class SchemaFiles {
         return canonical(file).toBuilder().clearOptions().build().getSerializedSize();
     }
 
-    /** Returns the full names of the types and extensions that a file declares on its top level. */
+    /** Returns the full names of the types and predefined rules that a file declares on its top level. */
     private static Set<String> types(FileDescriptorProto file) {
         Set<String> types = new HashSet<>();
         file.getMessageTypeList().forEach(type -> types.add(file.getPackage() + "." + type.getName()));
         file.getEnumTypeList().forEach(type -> types.add(file.getPackage() + "." + type.getName()));
         file.getServiceList().forEach(type -> types.add(file.getPackage() + "." + type.getName()));
-        file.getExtensionList().forEach(extension -> types.add(file.getPackage() + "." + extension.getName()));
+        file.getExtensionList().stream()
+                .filter(RuleDeclarations::isPredefinedRule)
+                .forEach(extension -> types.add(file.getPackage() + "." + extension.getName()));
         return types;
     }
 }
