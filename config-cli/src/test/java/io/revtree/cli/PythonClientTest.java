@@ -33,7 +33,13 @@ class PythonClientTest {
         CommandLineRun cli = new CommandLineRun(folder);
         // The compiler in Debian's grpc_tools is older than optional fields in proto3.
         String schema = CommandLineRun.resource("/access/network.proto").replace("  optional ", "  ");
-        cli.run("init", "--schema", cli.file("network.proto", schema).toString(), "--root", "access.Network", "--no-rules")
+        cli.run(
+                        "init",
+                        "--schema",
+                        cli.file("network.proto", schema).toString(),
+                        "--root",
+                        "access.Network",
+                        "--no-rules")
                 .commit();
         cli.run("add", "/devices", "id=olt-01", "vlan=5").commit();
 

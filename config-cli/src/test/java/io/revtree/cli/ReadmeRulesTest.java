@@ -16,14 +16,18 @@ class ReadmeRulesTest {
     void theCommandsPrintWhatTheReadmeAndTheManualShow(@TempDir Path folder) throws IOException {
         String readme = Files.readString(Path.of("../README.md"));
         int start = readme.indexOf("$ ./revtree init");
-        List<String> shown = readme.substring(start, readme.indexOf("```", start)).lines().toList();
+        List<String> shown =
+                readme.substring(start, readme.indexOf("```", start)).lines().toList();
         CommandLineRun revtree = new CommandLineRun(folder);
         Path file = revtree.file("olt.yaml", shown.get(1).split("'", -1)[1].replace("\\n", "\n"));
 
-        revtree.run(arguments(shown.get(0).replace(" examples/", " ../examples/"))).commit();
+        revtree.run(arguments(shown.get(0).replace(" examples/", " ../examples/")))
+                .commit();
         CommandLineRun.Result refused = revtree.run(arguments(shown.get(2).replace("olt.yaml", file.toString())));
 
-        assertThat((refused.out() + refused.err()).replace(file.toString(), "olt.yaml").lines())
+        assertThat((refused.out() + refused.err())
+                        .replace(file.toString(), "olt.yaml")
+                        .lines())
                 .containsExactlyElementsOf(shown.subList(3, shown.size()));
         assertThat(Path.of("../docs/rules.md")).content().contains(shown.get(3));
     }

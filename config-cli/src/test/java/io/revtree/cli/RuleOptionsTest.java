@@ -57,6 +57,24 @@ class RuleOptionsTest {
     }
 
     @Test
+    void theFirstExampleOfTheManualPrintsWhatItShows() throws IOException {
+        String[] blocks = Files.readString(Path.of("../docs/rules.md")).split("```(proto)?\n", -1);
+        Path proto = revtree.file("net.proto", "syntax = \"proto3\";\n" + blocks[1]);
+        revtree.run("init", "--root", "Network", "--schema", proto.toString()).commit();
+        revtree.run("add", "/profiles", "name=office").commit();
+        revtree.run("add", "/ports", "name=p1", "vlan=10", "profile=office").commit();
+        List<String> shown = blocks[3].lines().toList();
+
+        assertThat(shown).hasSize(4);
+        for (int i = 0; i < shown.size(); i += 2) {
+            var refused =
+                    revtree.run(shown.get(i).substring("./revtree ".length()).split(" ", -1));
+            assertThat(refused.code()).isOne();
+            assertThat((refused.out() + refused.err()).lines()).contains(shown.get(i + 1));
+        }
+    }
+
+    @Test
     void rulesAreOffUntilTheOwnerSwitchesThemOnAndDataMustSatisfyThem() throws IOException {
         assertThat(revtree.run("init", "--root", "lab.Lab", "--schema", lab(IMPORT, RANGE))
                         .err())

@@ -105,8 +105,8 @@ class UndoTest {
 
     @Test
     void aCommitThatChangedOnlyTheSchemaIsNotPassedOver() {
-        String newer = CommandLineRun.NETWORK_SOURCE
-                .replace("message Network {", "message Network { string owner = 99;");
+        String newer =
+                CommandLineRun.NETWORK_SOURCE.replace("message Network {", "message Network { string owner = 99;");
         revtree.run(
                         "schema",
                         "--schema",

@@ -133,8 +133,10 @@ public final class DemoCommand extends Subcommand {
     }
 
     private static void init(DemoFolder files, DemoShell shell) {
-        List<String> init = new ArrayList<>(List.of("init", "--schema", files.schema().toString(), "--root", "access.Network", "--rules"));
-        NetworkRules.REFERENCES.forEach((field, container) -> init.addAll(List.of("--refers-to", field + "=" + container)));
+        List<String> init = new ArrayList<>(
+                List.of("init", "--schema", files.schema().toString(), "--root", "access.Network", "--rules"));
+        NetworkRules.REFERENCES.forEach(
+                (field, container) -> init.addAll(List.of("--refers-to", field + "=" + container)));
         init.addAll(List.of("--unique", NetworkRules.UNIQUE));
         shell.run(init.toArray(String[]::new));
     }
