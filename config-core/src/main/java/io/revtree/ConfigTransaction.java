@@ -15,12 +15,11 @@ import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
-import io.revtree.rules.Move;
-import io.revtree.rules.RuledState;
 import io.revtree.tree.Node;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeDiff;
+import io.revtree.write.TransactionMoves;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,8 +67,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private CommitInfo.Leniency leniency = CommitInfo.Leniency.NONE;
 
-    /** The old paths of moved nodes. A reference to one that others add meanwhile is a conflict. */
-    private final List<ConfigPath> moved = new ArrayList<>();
+    private final TransactionMoves moves;
 
     /** True if this transaction belongs to a preview, and must not be committed. */
     private boolean forPreview;
@@ -154,6 +152,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         this.place = place;
         this.worktree = worktree;
         this.joined = joined;
+        this.moves = new TransactionMoves(repository, branch);
         this.author = repository.settings().author();
     }
 
@@ -259,41 +258,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     public void move(String path, String newPath) {
         ConfigPath from = absolute(path);
         ConfigPath to = absolute(newPath);
-        make(new EditDescription("move " + from + " to", to), tree -> {
-            Move move = linkedState(tree).moving(from, to);
-            Tree after = move.applyTo(tree.seal());
-            moved.addAll(move.vacated());
-            return after;
-        });
+        make(new EditDescription("move " + from + " to", to), tree -> moves.add(tree, from, to));
         // Two removals of one node would merge, and so would two equal additions.
         worktree.required().add(tree().spelled(from));
         worktree.required().add(tree().spelled(to));
-    }
-
-    /**
-     * Returns conflicts for what others did meanwhile to the nodes that this transaction moves: a new reference to one,
-     * or the removal of one that only moves along.
-     */
-    private List<Conflict> overtakenMoves(Tree now, Base began, Tree merged) {
-        if (moved.isEmpty() || now.id().equals(began.tree().id())) {
-            return List.of();
-        }
-        RuledState before = linkedState(began.tree());
-        RuledState others = linkedState(now);
-        RuledState after = linkedState(merged);
-        return moved.stream()
-                .filter(path -> after.isMissed(path) || (before.has(path) && !others.has(path)))
-                .map(path -> new Conflict(path.toString(), "", null, null, null))
-                .toList();
-    }
-
-    /** Returns a tree that is near the branch's head, as the rules of the next commit see it. */
-    private RuledState linkedState(Tree tree) {
-        BranchHead head = branch.head();
-        return repository
-                .checks()
-                .rules()
-                .state(repository.schemas().next(head.commit().schema()), tree, head.tree(), branch.name());
     }
 
     /**
@@ -383,7 +351,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         conflicts.addAll(merged.conflicts());
         Tree next = merged.tree().seal();
         if (conflicts.isEmpty()) {
-            conflicts.addAll(overtakenMoves(head.tree(), began, next));
+            conflicts.addAll(moves.conflicts(began.tree(), head.tree(), next));
         }
         if (conflicts.isEmpty()) {
             try {
@@ -433,7 +401,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             return ThreeWayMerge.of(List.of(began.tree()), next, edited, mergeSettings(branch.head()), decide);
         });
         Tree shown = merged.tree().seal();
-        List<Conflict> overtaken = overtakenMoves(next, began, shown);
+        List<Conflict> overtaken = moves.conflicts(began.tree(), next, shown);
         if (!overtaken.isEmpty()) {
             throw new MergeConflictException(overtaken);
         }
@@ -558,7 +526,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         ThreeWayMerge.Merged merged = ThreeWayMerge.of(began.tree(), head.tree(), made, mergeSettings(head));
         if (changedConditions.isEmpty()) {
             Tree next = merged.orThrow().seal();
-            changedConditions.addAll(overtakenMoves(head.tree(), began, next));
+            changedConditions.addAll(moves.conflicts(began.tree(), head.tree(), next));
             if (changedConditions.isEmpty()) {
                 return next;
             }

@@ -1,11 +1,16 @@
 package io.revtree.repository;
 
+import static io.revtree.schema.CombinedSchemas.withAnyTypesOf;
+import static io.revtree.schema.CombinedSchemas.withMergedOptions;
+import static io.revtree.schema.CombinedSchemas.withOptionsOf;
+
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
+import io.revtree.schema.CombinedSchemas;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.SchemaBody;
 import io.revtree.schema.TreeSchema;
@@ -118,10 +123,10 @@ public final class Schemas {
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
         if (!program.replaces(theirs)) {
-            return idOf(theirs.withAnyTypesOf(program).withOptionsOf(theirs), theirs, head);
+            return idOf(withOptionsOf(withAnyTypesOf(theirs, program), theirs), theirs, head);
         }
         program.checkKeepsNumbersOf(theirs);
-        return idOf(program.withAnyTypesOf(theirs).withOptionsOf(theirs), program, stored.id());
+        return idOf(withOptionsOf(withAnyTypesOf(program, theirs), theirs), program, stored.id());
     }
 
     /** Returns the id of a schema that was made from another one, whose id is known. */
@@ -146,7 +151,7 @@ public final class Schemas {
         }
         TreeSchema theirs = read(head);
         program.checkReplaces(theirs);
-        return idOf(program.upgrading(theirs), program, stored.id());
+        return idOf(CombinedSchemas.upgraded(theirs, program), program, stored.id());
     }
 
     /**
@@ -188,17 +193,17 @@ public final class Schemas {
         if (canBeMine || canBeTheirs) {
             BlobId base = bases.get(0);
             UnaryOperator<TreeSchema> withOptions = types ->
-                    types.withMergedOptions(bases.stream().map(this::read).toList(), read(ours), read(theirs));
+                    withMergedOptions(types, bases.stream().map(this::read).toList(), read(ours), read(theirs));
             String mineMisses = canBeMine ? mine.misses(read(theirs), read(base)) : null;
             String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
             boolean hasNewerRules = their.hasRules() && ours.equals(base);
             if ("".equals(theirsMisses) && (their.replaces(mine) || hasNewerRules || !"".equals(mineMisses))) {
                 their.checkKeepsNumbersOf(mine);
-                return idOf(withOptions.apply(their.withAnyTypesOf(mine)), their, other);
+                return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
             }
             if ("".equals(mineMisses)) {
                 mine.checkKeepsNumbersOf(their);
-                return idOf(withOptions.apply(mine.withAnyTypesOf(their)), mine, one);
+                return idOf(withOptions.apply(withAnyTypesOf(mine, their)), mine, one);
             }
             throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
                     + (canBeMine ? "theirs: " + mineMisses : "ours: " + theirsMisses)

@@ -1,6 +1,5 @@
 package io.revtree.schema;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -38,11 +37,11 @@ public final class TreeSchema {
             new Shapes(field -> FieldRole.OWN, type -> false).node(FileDescriptorSet.getDescriptor());
 
     private final NodeType root;
-    private final FileDescriptorSet imported;
-    private final AnyTypes anyTypes;
+    final FileDescriptorSet imported;
+    final AnyTypes anyTypes;
     private final byte[] storedBody;
-    private final SchemaTypes types;
-    private final OwnerOptions options;
+    final SchemaTypes types;
+    final OwnerOptions options;
     private final boolean isDeepMerge;
     private final boolean hasRules;
     private final DeepTypes deepTypes = new DeepMergeTypes(this);
@@ -82,7 +81,7 @@ public final class TreeSchema {
      *
      * @param options returns options that fit the types
      */
-    private static TreeSchema of(
+    static TreeSchema of(
             NodeType root,
             FileDescriptorSet imported,
             AnyTypes anyTypes,
@@ -137,7 +136,7 @@ public final class TreeSchema {
     }
 
     /** @param options makes the options of the schema from those that the files state */
-    private static TreeSchema compile(
+    static TreeSchema compile(
             Message prototype,
             Declarations declarations,
             FileDescriptorSet further,
@@ -318,7 +317,7 @@ public final class TreeSchema {
         }
         return !other.extendsOrEquals(this)
                 || (AnnotationComparison.saysMore(this, other)
-                        && other.rulesAlteredIn(this).isEmpty());
+                        && CombinedSchemas.rulesAltered(other, this).isEmpty());
     }
 
     /** Returns whether this schema has every field and every enum value of the other one. */
@@ -375,7 +374,7 @@ public final class TreeSchema {
 
     /** Returns what a newer version adds, renames and removes in a tree with this schema, one line each. */
     public List<String> changesTo(TreeSchema newer) {
-        TreeSchema upgraded = newer.upgrading(this);
+        TreeSchema upgraded = CombinedSchemas.upgraded(this, newer);
         if (!hasRules && !upgraded.hasRules) {
             List<String> lines = new ArrayList<>(
                     options.withoutValueRules().changesTo(upgraded.options.withoutValueRules(), types, upgraded.types));
@@ -408,156 +407,6 @@ public final class TreeSchema {
     /** Returns whether a type is one of this very schema, and not only named like one. */
     public boolean declares(Descriptor type) {
         return messageTypes().get(type.getFullName()) == type;
-    }
-
-    /**
-     * Returns the schema that an explicit change from an older one to this one stores. It keeps the older one's types for
-     * an Any, and Revtree's options that this one does not state. The rules on values are those of this one, unless it
-     * knows nothing of rules.
-     */
-    public TreeSchema upgrading(TreeSchema older) {
-        boolean keepsRules = older.hasRules
-                && !options.states(OwnerOption.RULES)
-                && !types.rules().isPresent();
-        TreeSchema both = keepsRules ? withAnyTypesOf(older).withRuledTypesOf(older) : withAnyTypesOf(older);
-        return both.with(older.optionsFor(both, keepsRules).overlaidBy(both.options))
-                .withRuleDeclarationsOf(older);
-    }
-
-    /**
-     * Returns this schema with the owner's options as a stored one has them. Only declarations that the stored one lacks
-     * keep their own.
-     *
-     * @throws SchemaMismatchException if a stored rule has no place in this schema
-     */
-    public TreeSchema withOptionsOf(TreeSchema stored) {
-        if (stored == this) {
-            return this;
-        }
-        TreeSchema both = withRuledTypesOf(stored);
-        refuseLoss(stored.rulesLostIn(both));
-        return both.with(both.optionsNewTo(List.of(stored), stored.hasRules)
-                        .overlaidBy(stored.optionsFor(both, stored.hasRules)))
-                .withRuleDeclarationsOf(stored);
-    }
-
-    /**
-     * Returns this schema with each of the owner's options from the side of a merge that changed it. Only declarations
-     * that both sides lack keep their own.
-     *
-     * @throws SchemaMismatchException if both sides changed an option differently, or a new rule has no place here
-     */
-    public TreeSchema withMergedOptions(List<TreeSchema> bases, TreeSchema ours, TreeSchema theirs) {
-        boolean mergesRules = ours.hasRules || theirs.hasRules || bases.stream().anyMatch(TreeSchema::hasRules);
-        TreeSchema all = withRuledTypesOf(ours).withRuledTypesOf(theirs);
-        List<String> lost = new ArrayList<>(ours.rulesLostIn(all));
-        lost.addAll(theirs.rulesLostIn(all));
-        bases.forEach(base -> lost.removeAll(Set.copyOf(base.rulesLostIn(all))));
-        refuseLoss(lost);
-        OwnerOptions merged = OwnerOptions.merge(
-                bases.stream().map(base -> base.optionsFor(all, mergesRules)).toList(),
-                ours.optionsFor(all, mergesRules),
-                theirs.optionsFor(all, mergesRules),
-                ours.types,
-                theirs.types);
-        return all.with(all.optionsNewTo(List.of(ours, theirs), mergesRules).overlaidBy(merged))
-                .withRuleDeclarationsOf(ours)
-                .withRuleDeclarationsOf(theirs);
-    }
-
-    /** Returns the set options in the names of another version, with or without the rules on values. */
-    private OwnerOptions optionsFor(TreeSchema version, boolean withValueRules) {
-        return (withValueRules ? options.canonical(types) : options.withoutValueRules()).carried(types, version.types);
-    }
-
-    /** Returns the options of the declarations that all others lack, and all rules on values unless these move apart. */
-    private OwnerOptions optionsNewTo(List<TreeSchema> others, boolean movesValueRules) {
-        OwnerOptions left = movesValueRules ? options : options.withoutValueRules();
-        for (TreeSchema other : others) {
-            left = left.newTo(types, other.types);
-        }
-        return movesValueRules ? left : left.overlaidBy(options.valueRules());
-    }
-
-    private List<String> rulesLostIn(TreeSchema version) {
-        List<String> lost = new ArrayList<>(rulesAlteredIn(version));
-        lost.addAll(hasRules ? options.rulesLostIn(types, version.types) : List.of());
-        return lost;
-    }
-
-    private List<String> rulesAlteredIn(TreeSchema version) {
-        return hasRules ? new RuleComparison(types, options, version.types).altered() : List.of();
-    }
-
-    private static void refuseLoss(List<String> rules) {
-        if (!rules.isEmpty()) {
-            throw new SchemaMismatchException("the tree would lose the " + SchemaProblems.firstOf(rules)
-                    + ", for which the newer schema has no equal place; store a schema that fits both first, with"
-                    + " revtree schema");
-        }
-    }
-
-    /** Returns this schema with other options; this one if the same are set. */
-    private TreeSchema with(OwnerOptions wanted) {
-        return wanted.normal(types).set().equals(options.set())
-                ? this
-                : of(root, imported, anyTypes, (annotated, same) -> wanted);
-    }
-
-    /** Returns this schema with the types for an Any that only the other one has; this one if there are none. */
-    public TreeSchema withAnyTypesOf(TreeSchema other) {
-        TreeSchema both = withFurther(
-                other.anyTypes.lackedBy(SchemaFiles.messages(files()).keySet(), other.files()));
-        return both == this ? this : both.withRuleDeclarationsOf(other);
-    }
-
-    /** Returns this schema with those declarations of another one that its rules need and its files lack. */
-    private TreeSchema withRuleDeclarationsOf(TreeSchema other) {
-        return hasRules ? withFurther(other.types.rules().lackedBy(types.rules(), options.valueRules())) : this;
-    }
-
-    /** Returns this schema with the types of another one with rules, where it lacks them or has older versions. */
-    private TreeSchema withRuledTypesOf(TreeSchema other) {
-        FileDescriptorSet files = files();
-        FileDescriptorSet all =
-                other.hasRules ? RuledTypes.add(files, types, other.files(), other.types, other.options) : files;
-        if (all.equals(files)) {
-            return this;
-        }
-        try {
-            return compile(
-                    DynamicMessage.getDefaultInstance(find(all, root.fullName())),
-                    Declarations.NONE,
-                    all,
-                    (annotated, both) -> annotated.overlaidBy(options).fitting(both));
-        } catch (InvalidSchemaException e) {
-            return this; // The files do not fit together. The caller refuses if that costs a rule.
-        }
-    }
-
-    /** Returns this schema with further files, given with their imports; this one if there are none. */
-    private TreeSchema withFurther(FileDescriptorSet lacked) {
-        if (lacked.getFileCount() == 0) {
-            return this;
-        }
-        FileDescriptorSet files = files();
-        // If a file has another name here, the types import it under this name.
-        for (FileDescriptorSet further : List.of(SchemaFiles.withoutCopies(lacked, files), lacked)) {
-            try {
-                Map<String, FileDescriptorProto> all = SchemaFiles.byName(further);
-                all.putAll(SchemaFiles.byName(files));
-                FileDescriptorSet given =
-                        FileDescriptorSet.newBuilder().addAllFile(all.values()).build();
-                return of(
-                        root,
-                        imported,
-                        AnyTypes.of(root.descriptor().getFile(), imported, given),
-                        (annotated, both) -> annotated.overlaidBy(options).fitting(both));
-            } catch (InvalidSchemaException e) {
-                // The files of the two schemas do not fit together.
-            }
-        }
-        return this; // Without the type of its message, an Any shows its bytes.
     }
 
     /** Returns whether the body of a stored schema is encoded canonically. Earlier releases also kept more files. */

@@ -8,6 +8,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.SchemaMismatchException;
+import io.revtree.schema.CombinedSchemas;
 import io.revtree.schema.Declarations;
 import io.revtree.schema.OwnerOptions;
 import io.revtree.schema.TreeSchema;
@@ -66,8 +67,10 @@ class ReshapedTypesTest {
     void aRuleFollowsAFieldIntoAnotherTypeWhileItsOwnTypeRemains() {
         TreeSchema program = program(message("Root", "limits:Copy", "more"), LIMITS, message("Copy", "cores"));
 
-        assertThat(program.withOptionsOf(STORED).uniqueFields()).containsExactly("t.Copy.cores", "t.Limits.cpu");
-        assertThat(program.withMergedOptions(List.of(STORED), STORED, STORED).uniqueFields())
+        assertThat(CombinedSchemas.withOptionsOf(program, STORED).uniqueFields())
+                .containsExactly("t.Copy.cores", "t.Limits.cpu");
+        assertThat(CombinedSchemas.withMergedOptions(program, List.of(STORED), STORED, STORED)
+                        .uniqueFields())
                 .contains("t.Copy.cores");
     }
 
@@ -75,8 +78,8 @@ class ReshapedTypesTest {
     void typesWithDifferentRulesCannotBecomeOne() {
         TreeSchema stored = ruled(file("root", message("Root", "a:Limits", "b:Free"), LIMITS, message("Free", "cpu")));
 
-        assertThatThrownBy(() -> program(message("Root", "a:Limits", "b:Limits", "more"), LIMITS)
-                        .withOptionsOf(stored))
+        assertThatThrownBy(() -> CombinedSchemas.withOptionsOf(
+                        program(message("Root", "a:Limits", "b:Limits", "more"), LIMITS), stored))
                 .isInstanceOf(SchemaMismatchException.class)
                 .hasMessageContaining("t.Free and t.Limits");
     }
@@ -86,9 +89,11 @@ class ReshapedTypesTest {
         TreeSchema optional = program(message("Root", "limits:Limits"), message("Limits", "cpu?"));
 
         assertThat(optional.replaces(STORED)).isFalse();
-        assertThatThrownBy(() -> optional.withOptionsOf(STORED)).hasMessageContainingAll("t.Limits.cpu", "optional");
-        assertThat(optional.upgrading(STORED).uniqueFields()).containsExactly("t.Limits.cpu");
-        assertThat(optional.upgrading(STORED).hasSameRulesAs(STORED)).isFalse();
+        assertThatThrownBy(() -> CombinedSchemas.withOptionsOf(optional, STORED))
+                .hasMessageContainingAll("t.Limits.cpu", "optional");
+        assertThat(CombinedSchemas.upgraded(STORED, optional).uniqueFields()).containsExactly("t.Limits.cpu");
+        assertThat(CombinedSchemas.upgraded(STORED, optional).hasSameRulesAs(STORED))
+                .isFalse();
     }
 
     @Test
@@ -97,8 +102,12 @@ class ReshapedTypesTest {
         TreeSchema reaching = program(message("Root", "limits:Limits", "more:Limits"), LIMITS);
         TreeSchema wrapping = program(message("Root", "limits:Limits"), LIMITS, message("Box", "limits:Limits"));
 
-        assertThat(plain.withOptionsOf(STORED).hasSameRulesAs(STORED)).isTrue();
-        for (TreeSchema other : List.of(plain, reaching.withOptionsOf(STORED), wrapping.withOptionsOf(STORED))) {
+        assertThat(CombinedSchemas.withOptionsOf(plain, STORED).hasSameRulesAs(STORED))
+                .isTrue();
+        for (TreeSchema other : List.of(
+                plain,
+                CombinedSchemas.withOptionsOf(reaching, STORED),
+                CombinedSchemas.withOptionsOf(wrapping, STORED))) {
             assertThat(other.hasSameRulesAs(STORED)).isFalse();
         }
     }
@@ -116,6 +125,7 @@ class ReshapedTypesTest {
                 file("limits", LIMITS),
                 file("root", message("Root", "limits:Limits", "more")).addDependency("limits"));
 
-        assertThat(program.withOptionsOf(stored).root().anyTypes()).containsKey("t.Box");
+        assertThat(CombinedSchemas.withOptionsOf(program, stored).root().anyTypes())
+                .containsKey("t.Box");
     }
 }

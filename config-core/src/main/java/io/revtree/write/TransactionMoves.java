@@ -1,0 +1,63 @@
+package io.revtree.write;
+
+import io.revtree.ConfigPath;
+import io.revtree.Conflict;
+import io.revtree.commit.Branch;
+import io.revtree.commit.BranchHead;
+import io.revtree.repository.Repository;
+import io.revtree.rules.Move;
+import io.revtree.rules.RuledState;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Tree;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The changes of keys in one transaction. A merge sees them as removals and additions, and would miss some conflicts. */
+public final class TransactionMoves {
+
+    private final Repository repository;
+    private final Branch branch;
+    private final List<ConfigPath> vacated = new ArrayList<>();
+
+    /** Begins without a move. */
+    public TransactionMoves(Repository repository, Branch branch) {
+        this.repository = repository;
+        this.branch = branch;
+    }
+
+    /** Returns a tree in which a node has another key, and all references to it follow. */
+    public Tree add(Tree tree, ConfigPath from, ConfigPath to) {
+        Move move = ruled(tree).moving(from, to);
+        Tree after = move.applyTo(tree.seal());
+        vacated.addAll(move.vacated());
+        return after;
+    }
+
+    /**
+     * Returns conflicts for what others did meanwhile to the moved nodes: a new reference to one, or the removal of one
+     * that only moves along.
+     *
+     * @param base the tree that the transaction began with
+     * @param others the tree that others have made of it
+     * @param merged the merge of that with the transaction
+     */
+    public List<Conflict> conflicts(Tree base, Tree others, Tree merged) {
+        if (vacated.isEmpty() || others.id().equals(base.id())) {
+            return List.of();
+        }
+        RuledState before = ruled(base);
+        RuledState meanwhile = ruled(others);
+        RuledState after = ruled(merged);
+        return vacated.stream()
+                .filter(path -> after.isMissed(path) || (before.has(path) && !meanwhile.has(path)))
+                .map(path -> new Conflict(path.toString(), "", null, null, null))
+                .toList();
+    }
+
+    /** Returns a tree that is near the branch's head, as the rules of the next commit see it. */
+    private RuledState ruled(Tree tree) {
+        BranchHead head = branch.head();
+        BlobId schema = repository.schemas().next(head.commit().schema());
+        return repository.checks().rules().state(schema, tree, head.tree(), branch.name());
+    }
+}
