@@ -164,8 +164,11 @@
     <revtree.fuzz>2m</revtree.fuzz>
     <fuzz.instrument>false</fuzz.instrument>
     <test.jvm.native/>
-    <!-- Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. -->
-    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</test.jvm.brief>
+    <!--
+      Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. The serial collector
+      must leave no dead objects in place, because some tests measure the heap.
+    -->
+    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</test.jvm.brief>
     <!-- For tests that need that compiler. With its usual inlining, compiling takes half of their processor time. -->
     <test.jvm.optimized>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50</test.jvm.optimized>
     <test.jvm.base>-Xmx1g ${test.jvm.native} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
