@@ -26,4 +26,5 @@ module io.revtree {
             io.revtree.service;
 
     uses io.revtree.spi.RuleCompiler;
+    uses io.revtree.spi.SecretCipher;
 }

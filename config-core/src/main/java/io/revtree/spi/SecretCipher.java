@@ -1,0 +1,69 @@
+package io.revtree.spi;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Hybrid encryption of secrets: a public key encrypts, and only its private key decrypts. Thread-safe. */
+public interface SecretCipher {
+
+    /** Encryption with one public key. Thread-safe. */
+    @FunctionalInterface
+    interface Encrypter {
+
+        /**
+         * Encrypts a value, with another result each time.
+         *
+         * @param plain the value
+         * @param context bytes that decryption needs too, and that the result does not hold
+         * @return the ciphertext
+         */
+        byte[] encrypt(byte[] plain, byte[] context);
+    }
+
+    /** A private key. Thread-safe. */
+    interface PrivateKey {
+
+        /**
+         * Returns the public key.
+         *
+         * @return one word of ASCII, which is the same each time that the key is read
+         */
+        String publicKey();
+
+        /**
+         * Decrypts a value.
+         *
+         * @param ciphertext any bytes
+         * @param context the context of the encryption
+         * @return the value; null if the ciphertext is damaged, or was made with another key or context
+         */
+        byte @Nullable [] decrypt(byte[] ciphertext, byte[] context);
+    }
+
+    /**
+     * Prepares encryption.
+     *
+     * @param publicKey the {@link PrivateKey#publicKey} of a key
+     * @return the encryption
+     * @throws IllegalArgumentException if the text is not such a key
+     */
+    Encrypter encrypter(String publicKey);
+
+    /**
+     * Reads the content of a key file.
+     *
+     * @param file the content
+     * @return at least one key, the newest first
+     * @throws IllegalArgumentException if it is not a key file; the message has nothing of the content
+     */
+    List<PrivateKey> read(String file);
+
+    /**
+     * Generates a key.
+     *
+     * @param file the content of a key file, whose keys are kept; null for a new file
+     * @return the content of a key file in which the new key is the newest
+     * @throws IllegalArgumentException as {@link #read} does
+     */
+    String withNewKey(@Nullable String file);
+}
