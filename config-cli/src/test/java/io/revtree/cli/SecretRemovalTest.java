@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the steps of the manual for removing a secret from the history. */
 class SecretRemovalTest {
 
-    private static final Path PAGE = Path.of("../docs/secrets.md");
+    private static final Path PAGE = Path.of("../docs/removing-secrets.md");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
     private static final String PASSWORD = "hunter2-was-committed";
 
