@@ -20,6 +20,9 @@ final class TestReport {
 
     private static final int MESSAGE_CHARS_MAX = 600;
 
+    /** Frames that are shown of a failure, and of its innermost cause. */
+    private static final int FRAMES_MAX = 3;
+
     private record Remark(String test, String text) {}
 
     private final List<Remark> skipped = new ArrayList<>();
@@ -45,7 +48,7 @@ final class TestReport {
                 add(suite, (Element) tests.item(i));
             }
         } catch (IOException | SAXException e) {
-            failed.add(new Remark(suite, file + " cannot be read: " + e.getMessage()));
+            failed.add(new Remark(suite, "    " + file + " cannot be read: " + e.getMessage()));
         }
     }
 
@@ -53,9 +56,9 @@ final class TestReport {
         if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
             skipped.add(new Remark(name(suite, test), reason(skip)));
         } else if (test.getElementsByTagName("failure").item(0) instanceof Element failure) {
-            failed.add(new Remark(name(suite, test), message(failure)));
+            failed.add(new Remark(name(suite, test), details(failure)));
         } else if (test.getElementsByTagName("error").item(0) instanceof Element error) {
-            failed.add(new Remark(name(suite, test), message(error)));
+            failed.add(new Remark(name(suite, test), details(error)));
         } else {
             passed++;
         }
@@ -80,9 +83,21 @@ final class TestReport {
         return reason.replace("Assumption failed: ", "").replaceAll("\\s+", " ").strip();
     }
 
-    private static String message(Element failure) {
-        String message = failure.getAttribute("message").replace('\n', ' ');
-        return message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX));
+    /** Returns indented lines: the exception and its innermost cause, each with its first frames in the project. */
+    private static String details(Element failure) {
+        String trace = failure.getTextContent().isBlank() ? failure.getAttribute("message") : failure.getTextContent();
+        int cause = trace.lastIndexOf("\nCaused by: ");
+        return cause < 0 ? brief(trace) : brief(trace.substring(0, cause)) + "\n" + brief(trace.substring(cause));
+    }
+
+    private static String brief(String trace) {
+        String message = trace.split("\n\tat ", 2)[0].replaceAll("\\s+", " ").strip();
+        return "    " + message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX))
+                + trace.lines()
+                        .filter(line -> line.startsWith("\tat io.revtree."))
+                        .limit(FRAMES_MAX)
+                        .map(frame -> "\n      " + frame.strip())
+                        .collect(Collectors.joining());
     }
 
     private void print() {
@@ -99,7 +114,7 @@ final class TestReport {
         }
         if (!failed.isEmpty()) {
             System.out.println("Failed:");
-            failed.forEach(failure -> System.out.println("  " + failure.test() + ": " + failure.text()));
+            failed.forEach(failure -> System.out.println("  " + failure.test() + "\n" + failure.text()));
         }
         System.out.println("\n" + passed + " passed, " + failed.size() + " failed, " + skipped.size() + " skipped");
     }
