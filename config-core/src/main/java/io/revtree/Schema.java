@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.schema.Declarations;
@@ -233,6 +234,50 @@ public final class Schema {
     }
 
     /**
+     * Returns the fields that are marked as secrets. The schema of a {@link ConfigSnapshot#schema snapshot} tells those of
+     * the tree; that of a program may differ.
+     *
+     * @return the full names, sorted; a message field stands for all strings and bytes below it, except the keys of maps,
+     *     the URL of an Any and a FieldMask
+     */
+    public Set<String> secretFields() {
+        return tree.secretFields();
+    }
+
+    /**
+     * Returns whether a field is marked as a secret. A field below a marked message field is not marked itself.
+     *
+     * @param field a field of this schema
+     * @return true if {@link #secretFields} has its full name
+     */
+    public boolean isSecret(FieldDescriptor field) {
+        return tree.secretFields().contains(field.getFullName());
+    }
+
+    /**
+     * Returns the key that seals the secrets.
+     *
+     * @return the public key; null if the schema has none
+     */
+    public @Nullable String sealingKey() {
+        return tree.sealingKey();
+    }
+
+    /**
+     * Returns a builder with all that this schema declares, to change the options of the tree's owner.
+     *
+     * @return a new builder
+     */
+    public Builder toBuilder() {
+        Builder builder = new Builder(tree.root().defaultInstance()).anyTypes(further == null ? tree.files() : further);
+        builder.children.putAll(declarations.children());
+        builder.roles.putAll(declarations.roles());
+        builder.merges.putAll(declarations.merges());
+        builder.options = declarations.options();
+        return builder;
+    }
+
+    /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
      * Deep merges, merge keys, references, unique fields and the switch of rules change only where the other version
@@ -455,6 +500,41 @@ public final class Schema {
          */
         public Builder unique(String field, boolean isUnique) {
             options = options.withUnique(field, isUnique);
+            return this;
+        }
+
+        /**
+         * Makes a field a secret: its values are sealed before they enter the tree. A tree gets the mark when it is created,
+         * or by {@link ConfigBranch#upgradeSchema}. It needs format version 2 and {@link #sealWith a key}.
+         *
+         * @param field the full name of a field with strings, bytes or messages, also in a type that only an Any holds
+         * @return this builder
+         */
+        public Builder secret(String field) {
+            return secret(field, true);
+        }
+
+        /**
+         * Makes a field a {@link #secret(String) secret} or not. A schema that says neither leaves it as the tree has it.
+         *
+         * @param field the full name of the field
+         * @param isSecret false to remove the mark that the annotation or the tree has; sealed texts stay as they are
+         * @return this builder
+         */
+        public Builder secret(String field, boolean isSecret) {
+            options = options.withSecret(field, isSecret);
+            return this;
+        }
+
+        /**
+         * Sets the key that seals the secrets. A tree gets it when it is created, or by {@link ConfigBranch#upgradeSchema},
+         * which seals all values anew if the tree has another key.
+         *
+         * @param publicKey the public key of a keyring; empty to remove the key of a tree without secrets
+         * @return this builder
+         */
+        public Builder sealWith(String publicKey) {
+            options = options.withSealingKey(prototype.getDescriptorForType().getFullName(), publicKey);
             return this;
         }
 

@@ -128,6 +128,16 @@ enum OwnerOption {
         }
     },
 
+    SECRET(7761781, Target.FIELD, Form.BOOL, "secrets"),
+
+    SEALING_KEY(7761782, Target.MESSAGE, Form.TEXT, "secrets") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor place, String value, SchemaTypes types) {
+            return unlessRoot(place, types);
+        }
+    },
+
     FIELD_RULES(1159, Target.FIELD, "buf.validate.field", "buf.validate.FieldRules"),
     MESSAGE_RULES(1159, Target.MESSAGE, "buf.validate.message", "buf.validate.MessageRules"),
     ONEOF_RULES(1159, Target.ONEOF, "buf.validate.oneof", "buf.validate.OneofRules"),

@@ -95,6 +95,16 @@ public final class OwnerOptions {
         return with(OwnerOption.UNIQUE, field, isUnique ? OwnerOption.ON : OFF);
     }
 
+    /** Returns these options with the field of a full name a secret or not. */
+    public OwnerOptions withSecret(String field, boolean isSecret) {
+        return with(OwnerOption.SECRET, field, isSecret ? OwnerOption.ON : OFF);
+    }
+
+    /** Returns these options with the public key for the root message with a full name; an empty key removes it. */
+    public OwnerOptions withSealingKey(String root, String publicKey) {
+        return with(OwnerOption.SEALING_KEY, root, publicKey);
+    }
+
     private OwnerOptions with(OwnerOption option, String name, String value) {
         return overlaidBy(new OwnerOptions(Map.of(new Place(option, name), value)));
     }

@@ -17,6 +17,7 @@ import io.revtree.wire.MessageShape;
 import io.revtree.wire.Shapes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,8 @@ public final class TreeSchema {
     final OwnerOptions options;
     private final boolean isDeepMerge;
     private final boolean hasRules;
+    private final SortedSet<String> secretFields;
+    private final @Nullable String sealingKey;
     private final DeepTypes deepTypes = new DeepMergeTypes(this);
 
     /** The numbers of the merge keys, by the full name of a message and the number of its list. */
@@ -59,6 +62,9 @@ public final class TreeSchema {
         this.options = options;
         this.isDeepMerge = !options.of(OwnerOption.DEEP_MERGE).isEmpty();
         this.hasRules = options.has(OwnerOption.RULES);
+        this.secretFields = Collections.unmodifiableSortedSet(
+                new TreeSet<>(options.of(OwnerOption.SECRET).keySet()));
+        this.sealingKey = options.of(OwnerOption.SEALING_KEY).get(root.fullName());
         addMergeKeys(options, types);
         byte[] files =
                 canonical(anyTypes.addTo(imported, root.descriptor().getFile().getName()));
@@ -252,6 +258,24 @@ public final class TreeSchema {
         return new TreeSet<>(options.of(OwnerOption.UNIQUE).keySet());
     }
 
+    /**
+     * Returns the full names of the fields that are marked as secrets. A message field stands for all strings and bytes
+     * below it, except the keys of maps, the URL of an Any and a FieldMask.
+     */
+    public SortedSet<String> secretFields() {
+        return secretFields;
+    }
+
+    /** Returns whether any field is marked as a secret. */
+    public boolean hasSecrets() {
+        return !secretFields.isEmpty();
+    }
+
+    /** Returns the public key that seals the secrets; null if there is none, so that plain secrets are refused. */
+    public @Nullable String sealingKey() {
+        return sealingKey;
+    }
+
     /** Returns whether every tree has the same violations by this schema as by an earlier one; false in doubt. */
     public boolean hasSameRulesAs(TreeSchema earlier) {
         if (!hasRules || !earlier.hasRules) {
@@ -270,7 +294,7 @@ public final class TreeSchema {
                 .filter(types::isRealTime)
                 .map(FieldDescriptor::getFullName)
                 .collect(Collectors.toSet());
-        return new RuleCompiler.Source(files(), root.fullName(), childFields, unstored);
+        return new RuleCompiler.Source(files(), root.fullName(), childFields, unstored, secretFields);
     }
 
     /** Makes {@link #mergeKey} answer for a program whose messages have other names, before anyone else sees this schema. */

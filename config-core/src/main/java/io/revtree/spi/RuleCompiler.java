@@ -14,8 +14,14 @@ public interface RuleCompiler {
      * @param root the type of the root
      * @param childFields the fields whose values are nodes of their own, where their message is a node
      * @param unstoredFields the REAL_TIME fields, which no stored message has
+     * @param secretFields the fields that are marked as secrets; a message field stands for the strings and bytes below it
      */
-    record Source(FileDescriptorSet files, String root, Set<String> childFields, Set<String> unstoredFields) {}
+    record Source(
+            FileDescriptorSet files,
+            String root,
+            Set<String> childFields,
+            Set<String> unstoredFields,
+            Set<String> secretFields) {}
 
     /**
      * Compiles all rules that a tree of a schema can meet.

@@ -22,6 +22,7 @@ class CompilationTest {
                         Schema.of(root).files(),
                         root.getDescriptorForType().getFullName(),
                         Set.of(childFields),
+                        Set.of(),
                         Set.of()));
     }
 
