@@ -45,6 +45,7 @@
     <module>store-http</module>
     <module>config-core</module>
     <module>config-rules</module>
+    <module>config-secrets</module>
     <module>examples</module>
     <module>config-service</module>
     <module>config-server</module>
@@ -99,6 +100,7 @@
     <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <version.spring-boot-3>3.5.16</version.spring-boot-3>
     <version.spring-boot-4>4.2.0</version.spring-boot-4>
+    <version.tink>1.24.0</version.tink>
     <version.zstd>1.5.7-28</version.zstd>
 
     <!-- Libraries of the tests. -->
@@ -275,6 +277,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-secrets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>revtree-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -351,6 +358,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${version.re2j}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${version.tink}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -35,6 +35,10 @@
       <artifactId>config-rules</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-secrets</artifactId>
+    </dependency>
+    <dependency>
       <!-- For its stores over stores; the tests are not run here. -->
       <groupId>io.revtree</groupId>
       <artifactId>config-persistence-tck</artifactId>

@@ -53,6 +53,11 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-secrets</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
       <scope>test</scope>
     </dependency>

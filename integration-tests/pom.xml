@@ -52,6 +52,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-secrets</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Its jar runs as a process, and stays off the class path. -->
       <groupId>io.revtree</groupId>
       <artifactId>config-cli</artifactId>

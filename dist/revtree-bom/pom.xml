@@ -35,6 +35,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-secrets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>config-persistence-api</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,6 +1,8 @@
 package io.revtree.spi;
 
+import io.revtree.SecretException;
 import java.util.List;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /** Hybrid encryption of secrets: a public key encrypts, and only its private key decrypts. Thread-safe. */
@@ -38,6 +40,21 @@ public interface SecretCipher {
          * @return the value; null if the ciphertext is damaged, or was made with another key or context
          */
         byte @Nullable [] decrypt(byte[] ciphertext, byte[] context);
+    }
+
+    /**
+     * Loads the cipher of the module {@code config-secrets}.
+     *
+     * @return the cipher
+     * @throws SecretException if the program lacks the module
+     */
+    static SecretCipher load() {
+        return ServiceLoader.load(SecretCipher.class, SecretCipher.class.getClassLoader())
+                .findFirst()
+                .or(() -> ServiceLoader.load(SecretCipher.class).findFirst())
+                .orElseThrow(() -> new SecretException(
+                        null,
+                        "this program cannot seal or reveal secrets; add io.revtree:config-secrets to its class path"));
     }
 
     /**
