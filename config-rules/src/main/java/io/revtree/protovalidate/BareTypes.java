@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BareTypes {
 
+    static final String ANY = "google.protobuf.Any";
+
     private final Map<String, Descriptor> messages = new LinkedHashMap<>();
     private final List<FieldDescriptor> extensions = new ArrayList<>();
     private final Map<String, UnknownFieldSet> options = new HashMap<>();

@@ -21,14 +21,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The compilation of the rules of one schema. It visits the types that a tree can meet, and collects all problems
  * instead of stopping at the first one. Used once.
  */
 final class Compilation {
-
-    private static final String ANY = "google.protobuf.Any";
 
     private final RuleCompiler.Source schema;
     private final BareTypes types;
@@ -39,6 +38,10 @@ final class Compilation {
     private final Map<String, TypeRules> nodes = new HashMap<>();
 
     private final Map<String, TypeRules> plain = new HashMap<>();
+
+    /** The types below a secret field. */
+    private final Map<String, TypeRules> secret = new HashMap<>();
+
     private final List<TypeRules> visited = new ArrayList<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -51,16 +54,44 @@ final class Compilation {
 
     Map<String, NodeRules> nodeRules() {
         node(Objects.requireNonNull(types.find(schema.root()), schema.root()));
-        // The list grows while it is read.
-        for (int i = 0; i < visited.size(); i++) {
-            compile(visited.get(i));
-        }
+        compileFrom(0);
         types.extensions().forEach(extension -> at(extension, () -> refuseRulesOn(extension)));
         if (!problems.isEmpty()) {
             throw new InvalidSchemaException(String.join("; ", problems));
         }
+        if (secret.containsKey(BareTypes.ANY)) {
+            compileContentOfSecretAny();
+        }
         dropTypesWithoutRules();
         return Map.copyOf(nodes);
+    }
+
+    private void compileFrom(int first) {
+        // The list grows while it is read.
+        for (int i = first; i < visited.size(); i++) {
+            compile(visited.get(i));
+        }
+    }
+
+    /**
+     * Compiles the types that only an Any brings below a secret field. That can be every type, so a rule that would
+     * read secrets there refuses the value, and not the schema.
+     */
+    private void compileContentOfSecretAny() {
+        int first = visited.size();
+        contentOfAny().forEach(this::secret);
+        for (TypeRules rules : List.copyOf(visited.subList(first, visited.size()))) {
+            compile(rules);
+            String reason = "cannot be checked in a secret Any: " + String.join("; ", problems);
+            if (!problems.isEmpty()) {
+                rules.checks.add((subject, out) -> out.add(subject.place().breachWithoutValue("any.secret", reason)));
+            }
+            problems.clear();
+        }
+    }
+
+    private Stream<Descriptor> contentOfAny() {
+        return types.all().stream().filter(held -> !held.getOptions().getMapEntry());
     }
 
     private TypeRules node(Descriptor type) {
@@ -68,12 +99,20 @@ final class Compilation {
             Set<FieldDescriptor> children = type.getFields().stream()
                     .filter(field -> schema.childFields().contains(field.getFullName()))
                     .collect(Collectors.toUnmodifiableSet());
-            return children.isEmpty() ? plain(type) : visit(new TypeRules(type, children));
+            return children.isEmpty() ? plain(type) : visit(new TypeRules(type, children, scope(false)));
         });
     }
 
     private TypeRules plain(Descriptor type) {
-        return plain.computeIfAbsent(type.getFullName(), name -> visit(new TypeRules(type, Set.of())));
+        return plain.computeIfAbsent(type.getFullName(), name -> visit(new TypeRules(type, Set.of(), scope(false))));
+    }
+
+    private TypeRules secret(Descriptor type) {
+        return secret.computeIfAbsent(type.getFullName(), name -> visit(new TypeRules(type, Set.of(), scope(true))));
+    }
+
+    private SecretHolder.Scope scope(boolean isBelowMark) {
+        return new SecretHolder.Scope(schema.secretFields(), isBelowMark);
     }
 
     private TypeRules visit(TypeRules rules) {
@@ -83,10 +122,8 @@ final class Compilation {
 
     private void compile(TypeRules rules) {
         Descriptor type = rules.type;
-        if (type.getFullName().equals(ANY)) {
-            types.all().stream()
-                    .filter(held -> !held.getOptions().getMapEntry())
-                    .forEach(this::plain);
+        if (type.getFullName().equals(BareTypes.ANY)) {
+            contentOfAny().forEach(this::plain);
             return;
         }
         MessageChecks checks = new MessageChecks(library, rules, schema.unstoredFields());
@@ -123,7 +160,7 @@ final class Compilation {
         }
         FieldChecks checks = new FieldChecks(library, field, annotation, isAlternative);
         boolean isChild = rules.childFields.contains(field);
-        Check check = isChild ? checks.ofChildren() : checks.ofValue();
+        Check check = isChild ? checks.ofChildren() : checks.ofValue(rules.secrets);
         if (check == null) {
             return;
         }
@@ -152,7 +189,8 @@ final class Compilation {
             node(held);
         } else {
             boolean skipsEmpty = declared.stream().anyMatch(FieldAnnotation::ignoresEmptyElements);
-            rules.descents.add(new TypeRules.Descent(field, plain(held), skipsEmpty));
+            TypeRules content = rules.secrets.inside(field).isBelowMark() ? secret(held) : plain(held);
+            rules.descents.add(new TypeRules.Descent(field, content, skipsEmpty));
         }
     }
 
@@ -160,7 +198,7 @@ final class Compilation {
         String extended = extension.getContainingType().getFullName();
         // Custom options extend protobuf's own messages, and often have rules for other tools.
         if (!extended.startsWith("google.protobuf.")
-                && (plain.containsKey(extended) || nodes.containsKey(extended))
+                && (plain.containsKey(extended) || secret.containsKey(extended) || nodes.containsKey(extended))
                 && !annotations.of(extension).stream().allMatch(FieldAnnotation::isIgnored)) {
             throw new Unenforceable("an extension cannot have rules; remove them, or make it a field of " + extended);
         }
@@ -177,10 +215,12 @@ final class Compilation {
                 open.add(rules);
             }
         }
-        TypeRules any = plain.get(ANY);
-        if (any != null && !open.isEmpty()) {
-            any.checks.add(TypeRules.ofAny(any.type, plain));
-            open.add(any);
+        for (Map<String, TypeRules> content : List.of(plain, secret)) {
+            TypeRules any = content.get(BareTypes.ANY);
+            if (any != null && !open.isEmpty()) {
+                any.checks.add(TypeRules.ofAny(any.type, content));
+                open.add(any);
+            }
         }
         Set<TypeRules> withRules = new HashSet<>();
         while (!open.isEmpty()) {
@@ -191,6 +231,7 @@ final class Compilation {
         }
         visited.forEach(rules -> rules.descents.removeIf(descent -> !withRules.contains(descent.rules())));
         plain.values().retainAll(withRules);
+        secret.values().retainAll(withRules);
         nodes.values().removeIf(rules -> !withRules.contains(rules) && rules.ignored.isEmpty());
     }
 

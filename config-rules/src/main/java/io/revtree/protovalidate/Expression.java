@@ -74,6 +74,22 @@ final class Expression {
         }
     }
 
+    CelExpr root() {
+        return syntax.getExpr();
+    }
+
+    /** Returns whether every result is written in the expression, as in {@code this < 1 ? 'too small' : ''}. */
+    boolean returnsOnlyLiterals() {
+        return isLiteral(root());
+    }
+
+    private static boolean isLiteral(CelExpr result) {
+        if (result.getKind() == Kind.CALL && result.call().function().equals("_?_:_")) {
+            return result.call().args().stream().skip(1).allMatch(Expression::isLiteral);
+        }
+        return result.getKind() == Kind.CONSTANT;
+    }
+
     private Stream<CelNavigableExpr> nodes(Kind kind) {
         return CelNavigableExpr.fromExpr(syntax.getExpr()).allNodes().filter(node -> node.getKind() == kind);
     }
@@ -126,10 +142,17 @@ final class Expression {
     }
 
     private static boolean declaresThis(CelCall call, long operand) {
-        return LOOPS.contains(call.function())
-                && call.target().filter(range -> range.id() != operand).isPresent()
-                && !call.args().isEmpty()
+        return isLoop(call)
+                && call.target().orElseThrow().id() != operand
                 && isNamedThis(call.args().get(0));
+    }
+
+    /** Returns whether a call is a loop over its target, with its first argument as the variable. */
+    static boolean isLoop(CelCall call) {
+        return LOOPS.contains(call.function())
+                && call.target().isPresent()
+                && !call.args().isEmpty()
+                && call.args().get(0).getKind() == Kind.IDENT;
     }
 
     private static boolean isNamedThis(CelExpr node) {

@@ -33,15 +33,18 @@ final class FieldChecks {
 
     /** Returns the check of a field whose value is in the message. */
     @Nullable
-    Check ofValue() {
-        Probe probe = library.probe(field, annotation.rules());
-        if (probe == null) {
+    Check ofValue(SecretHolder.Scope secrets) {
+        SecretHolder holder = secrets.holder(field);
+        Judge rules = holder == null
+                ? library.probe(field, annotation.rules())
+                : SecretRules.of(library, field, annotation, holder);
+        if (rules == null) {
             return unlessExempt(List.of());
         }
         return unlessExempt(List.of((subject, out) -> {
             Object value = subject.message().getField(field);
             if (!annotation.skipsEmpty() || !isEmpty(value)) {
-                out.addAll(probe.judge(value, placeIn(subject)));
+                out.addAll(rules.judge(value, placeIn(subject)));
             }
         }));
     }

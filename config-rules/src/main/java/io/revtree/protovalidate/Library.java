@@ -104,13 +104,11 @@ final class Library {
             return false;
         }
         Annotations.refuseUnknown(rules);
-        List<Rule> expressions = FieldAnnotation.celRules(rules);
-        FieldDescriptor kind = rules.getOneofFieldDescriptor(
-                FieldRules.getDescriptor().getOneofs().get(0));
+        FieldDescriptor kind = kindOf(rules);
         if (kind != null) {
             verifyKind(field, kind.getName(), isElement);
-            expressions.addAll(predefinedIn((Message) rules.getField(kind)));
         }
+        List<Rule> expressions = expressionsIn(rules);
         Descriptor held = BareTypes.heldBy(field);
         expressions.forEach(rule -> verify(rule, field.isRepeated() && !isElement ? null : held, held));
         boolean mustCompile = !expressions.isEmpty();
@@ -128,6 +126,21 @@ final class Library {
             mustCompile |= verify(BareTypes.valueOf(field), rules.getMap().getValues(), true);
         }
         return mustCompile;
+    }
+
+    private static @Nullable FieldDescriptor kindOf(FieldRules rules) {
+        return rules.getOneofFieldDescriptor(
+                FieldRules.getDescriptor().getOneofs().get(0));
+    }
+
+    /** Returns the expressions among some rules, also the predefined ones, but not those of elements. */
+    List<Rule> expressionsIn(FieldRules rules) {
+        List<Rule> expressions = FieldAnnotation.celRules(rules);
+        FieldDescriptor kind = kindOf(rules);
+        if (kind != null) {
+            expressions.addAll(predefinedIn((Message) rules.getField(kind)));
+        }
+        return expressions;
     }
 
     static void verifyKind(FieldDescriptor field, String kind, boolean isElement) {

@@ -5,6 +5,7 @@ import build.buf.validate.Rule;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.spi.NodeRules.Breach;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,7 @@ final class MessageChecks {
         if (counting != null) {
             owner.counted.addAll(counting.counted());
         }
+        SecretReads.refuse(rule, owner.secrets.holder(owner.type));
         List<FieldDescriptor> read = fieldsReadBy(rule);
         return (subject, out) -> {
             Place place = subject.place();
@@ -52,7 +54,17 @@ final class MessageChecks {
             }
             read.add(field);
         }
-        return List.copyOf(read);
+        return withoutSecrets(read);
+    }
+
+    /** Leaves out the secrets, of which a rule of a message only judges the presence, and not the value. */
+    private List<FieldDescriptor> withoutSecrets(Collection<FieldDescriptor> fields) {
+        return fields.stream()
+                .filter(field -> {
+                    SecretHolder holder = owner.secrets.holder(field);
+                    return holder == null || !holder.isLeaf();
+                })
+                .toList();
     }
 
     /** Returns the check that at most one of some fields is set, or exactly one. */
@@ -68,7 +80,8 @@ final class MessageChecks {
         return (subject, out) -> {
             List<FieldDescriptor> set = fields.stream().filter(subject::has).toList();
             if (set.size() > 1) {
-                out.add(subject.place().breach("message.oneof", "only one of " + names + " can be set", set));
+                out.add(subject.place()
+                        .breach("message.oneof", "only one of " + names + " can be set", withoutSecrets(set)));
             } else if (set.isEmpty() && rule.getRequired()) {
                 out.add(subject.place().breachWithoutValue("message.oneof", "one of " + names + " must be set"));
             }

@@ -1,6 +1,7 @@
 package io.revtree.protovalidate;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.spi.NodeRules.Breach;
 import java.util.ArrayDeque;
@@ -30,6 +31,15 @@ record Place(@Nullable Place parent, FieldPath.@Nullable Step step, int depth) {
 
     Place key(String key) {
         return with(new FieldPath.Key(key));
+    }
+
+    /** Returns the position of an element of the list here, or of the value of an entry of the map here. */
+    Place element(FieldDescriptor field, int position, Object element) {
+        if (!field.isMapField()) {
+            return index(position);
+        }
+        FieldDescriptor key = field.getMessageType().findFieldByNumber(1);
+        return key(keyText(key.getType(), ((Message) element).getField(key)));
     }
 
     private Place with(FieldPath.Step next) {

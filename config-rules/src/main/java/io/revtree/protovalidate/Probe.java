@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The library's verdict on one value. A probe is a message type with one field, which has the type of the value and
  * carries the rules. It is built at its first use, as a node meets few of the fields of a large schema. Thread-safe.
  */
-final class Probe {
+final class Probe implements Judge {
 
     /** Id of the breach for a rule that fails while it is evaluated. */
     static final String ERROR = "cel.error";
@@ -125,7 +125,8 @@ final class Probe {
     }
 
     /** Returns the rules that a value breaks. A rule that cannot be evaluated is broken. */
-    List<Breach> judge(Object value, Place place) {
+    @Override
+    public List<Breach> judge(Object value, Place place) {
         Built ready = built();
         Message probe = DynamicMessage.newBuilder(ready.field.getContainingType())
                 .setField(ready.field, value)

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.function.IntToLongFunction;
 
 /**
- * The rules of one type of message, and the walk into its sub-messages. A type has one of these as a node and one as a
- * plain message, where its children are ordinary values. Thread-safe once {@link Compilation} has completed it.
+ * The rules of one type of message, and the walk into its sub-messages. A type has one of these as a node, one as a
+ * plain message, where its children are ordinary values, and one below a secret field. Thread-safe once
+ * {@link Compilation} has completed it.
  */
 final class TypeRules implements NodeRules {
 
@@ -29,6 +30,7 @@ final class TypeRules implements NodeRules {
 
     final Descriptor type;
     final Set<FieldDescriptor> childFields;
+    final SecretHolder.Scope secrets;
     final List<Check> checks = new ArrayList<>();
     final List<Descent> descents = new ArrayList<>();
 
@@ -38,8 +40,9 @@ final class TypeRules implements NodeRules {
     /** The child fields below which rules are off. */
     final Set<FieldDescriptor> ignored = new HashSet<>();
 
-    TypeRules(Descriptor type, Set<FieldDescriptor> childFields) {
+    TypeRules(Descriptor type, Set<FieldDescriptor> childFields, SecretHolder.Scope secrets) {
         this.type = type;
+        this.secrets = secrets;
         this.childFields = childFields;
     }
 
@@ -123,10 +126,8 @@ final class TypeRules implements NodeRules {
         }
         for (int i = 0; i < elements.size(); i++) {
             Message element = (Message) elements.get(i);
-            Place there = place.index(i);
+            Place there = place.element(descent.field, i, element);
             if (descent.field.isMapField()) {
-                FieldDescriptor key = element.getDescriptorForType().findFieldByNumber(1);
-                there = place.key(Place.keyText(key.getType(), element.getField(key)));
                 element = (Message) element.getField(BareTypes.valueOf(descent.field));
             }
             if (!descent.skipsEmptyElements || element.getSerializedSize() > 0) {

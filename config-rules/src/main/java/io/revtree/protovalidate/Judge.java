@@ -1,0 +1,12 @@
+package io.revtree.protovalidate;
+
+import io.revtree.spi.NodeRules.Breach;
+import java.util.List;
+
+/** The compiled rules on the value of one field. Thread-safe. */
+@FunctionalInterface
+interface Judge {
+
+    /** Returns the rules that a value breaks. */
+    List<Breach> judge(Object value, Place place);
+}
