@@ -8,6 +8,8 @@ interface Caller {
   name: string;
   role: 'read' | 'write' | 'admin';
   session: boolean;
+  /** Whether the server has a key, and reveals secrets to this caller. */
+  can_reveal?: boolean;
   branch: string;
 }
 
@@ -170,6 +172,8 @@ interface Field {
   values?: string[];
   /** The containers that the field, or a field inside it, refers to. */
   refers_to?: string[];
+  /** Whether the texts and bytes in the field are sealed. */
+  secret?: true;
 }
 
 /** What the schema says of a path. */
@@ -184,6 +188,8 @@ interface Place {
   /** Whether the tree has rules, and whether it has fields that refer to nodes. */
   rules?: true;
   references?: true;
+  /** Whether the tree has secret fields. */
+  secrets?: true;
   fields: Field[];
   children: {name: string; container: boolean; count?: number; set?: boolean}[];
 }

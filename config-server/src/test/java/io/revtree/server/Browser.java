@@ -241,6 +241,21 @@ final class Browser implements AutoCloseable {
                 driver.executeScript("return performance.getEntriesByType('resource').map(one => one.name)"));
     }
 
+    /** Returns the document's markup and title, its address, the URLs of its requests, and all that it has stored in the browser. */
+    String traces() {
+        return requests() + driver.executeScript("""
+                return JSON.stringify([document.documentElement.outerHTML, location.href, history.state,
+                    {...localStorage}, {...sessionStorage}, document.cookie]);""");
+    }
+
+    /** Gives the element with the focus the event of a pasted text. */
+    void paste(String text) {
+        Object unused = driver.executeScript("""
+                const clipboardData = new DataTransfer();
+                clipboardData.setData('text/plain', arguments[0]);
+                document.activeElement.dispatchEvent(new ClipboardEvent('paste', {clipboardData, cancelable: true}));""", text);
+    }
+
     List<WebElement> all(String selector) {
         return driver.findElements(By.cssSelector(selector));
     }

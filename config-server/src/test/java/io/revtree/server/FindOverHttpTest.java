@@ -56,6 +56,14 @@ class FindOverHttpTest {
     }
 
     @Test
+    void aDryRunChecksTheConditionsAndFindsNothing() {
+        String dryRun = "/v1/find?dry_run=true&pattern=/devices/*&where=";
+
+        assertThat(paths(network.get(dryRun + "vlan%3D7"))).isEmpty();
+        assertThat(network.get(dryRun + "vlna%3D7").statusCode()).isEqualTo(400);
+    }
+
+    @Test
     void aValueCanBeJson() {
         network.patch("/v1/tree/devices/olt-02", "{\"labels\": {\"site\": \"Faro\"}}");
 

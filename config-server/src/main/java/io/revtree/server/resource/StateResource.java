@@ -76,8 +76,9 @@ public final class StateResource {
         Parameters parameters = call.parameters();
         Search search = new Search(parameters.required("pattern"), parameters.all("where"), parameters.text("after"));
         int limit = parameters.limit();
+        boolean isDryRun = parameters.flag("dry_run");
         parameters.refuseOthers();
-        Page<FoundNode> found = Page.of(state.find(search), limit);
+        Page<FoundNode> found = Page.of(state.find(search).limit(isDryRun ? 0 : Long.MAX_VALUE), limit);
         TreeJson json = call.json();
         return Reply.object(out -> {
                     out.name("items").beginArray();

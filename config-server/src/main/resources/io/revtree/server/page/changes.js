@@ -4,6 +4,7 @@ import {difference} from './difference.js';
 import {isNested} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
+import {secretNote} from './secrets.js';
 import {shown} from './values.js';
 
 const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'changed'};
@@ -86,7 +87,7 @@ function fields(change, lines, {noteOf, actionOf}) {
       ? html`<td class="nested" colspan=${columns}>${difference(pair, {lines, actionOf: action})}</td>`
       : html`<th scope="row">${pair.steps[0]}</th>
           ${kind === 'ADD' ? nothing : html`<td class="before">${shown(pair.before, pair.after)}</td>`}
-          ${kind === 'REMOVE' ? nothing : html`<td class="after">${shown(pair.after, pair.before)}</td>`}
+          ${kind === 'REMOVE' ? nothing : html`<td class="after">${shown(pair.after, pair.before)}${secretNote(pair)}</td>`}
           ${action ? html`<td class="do">${action(pair)}</td>` : nothing}`;
   /** @param {string} name */
   const remark = (name) => {

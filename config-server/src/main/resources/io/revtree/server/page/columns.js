@@ -1,4 +1,5 @@
 // The columns of a list. A column is a JSON Pointer into each child, without its first slash: vlan, labels/site, routes/0/name.
+import {isSealed} from './secrets.js';
 
 const DEFAULTS = 7;
 
@@ -52,8 +53,12 @@ export function leavesOf(values) {
  * @param {Values} values
  */
 export function labelOf(values) {
-  const name = NAMES.map((field) => values[field]).find((value) => value && typeof value !== 'object');
-  const first = [...leavesOf(values).values()].filter((value) => value && value !== true).slice(0, 2);
+  const name = NAMES.map((field) => values[field]).find(
+    (value) => value && typeof value !== 'object' && !isSealed(value),
+  );
+  const first = [...leavesOf(values).values()]
+    .filter((value) => value && value !== true && !isSealed(value))
+    .slice(0, 2);
   return String(name ?? first.join(' · ')).slice(0, 80);
 }
 
@@ -135,7 +140,7 @@ export function defaultColumns(place, items, titleOf) {
         column,
         score,
         width,
-        isUseful: !repeats && field?.type !== 'bytes',
+        isUseful: !repeats && field?.type !== 'bytes' && !values.some(isSealed),
         isFiller: distinct === 1 && depth > 1,
       };
     })

@@ -6,6 +6,7 @@ import {difference} from './difference.js';
 import {isNested, nameOf} from './outline.js';
 import {Pair} from './pairs.js';
 import {shortLabel, stepsOf, valueAt} from './pointers.js';
+import {secretNote} from './secrets.js';
 import {firstLine, shown, time} from './values.js';
 import {yaml} from './yaml-lines.js';
 
@@ -135,7 +136,7 @@ function offer(conflict, side, story, lists) {
   if (story?.changes?.changes.some(({path}) => path !== conflict.path))
     return changes(story.changes.changes, story.changes.change_count, {isLinked: false});
   if (isRun(conflict) && !value) return html`<span class="unset">no element here</span>`;
-  if (!isNested(value)) return shown(value, valueOn(conflict, other));
+  if (!isNested(value)) return html`${shown(value, valueOn(conflict, other))}${secretNote({before, after: value})}`;
   const pair = Pair.of(before, value);
   if (pair.isEqual) return conflict.field ? 'Stays as it was.' : 'Stays, with changes inside.';
   return pair.hasParts && !conflict.oneof ? difference(pair, {lines: LINES}) : yaml(value, LINES);

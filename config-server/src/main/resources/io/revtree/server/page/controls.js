@@ -3,10 +3,11 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {element, elements, report} from './dom.js';
 import {toJson} from './json.js';
 import {offerKeys} from './offered-keys.js';
+import {SecretField, secretField} from './secrets.js';
 import {grouped, linkAside, list, topField} from './violations.js';
 import {YamlEditor} from './yaml-editor.js';
 
-/** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement | YamlEditor} Control */
+/** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement | YamlEditor | SecretField} Control */
 
 /** @param {Field} field */
 const typeOf = (field) => field.wraps ?? field.type;
@@ -33,10 +34,12 @@ export const mayLeave = () => !hasInput() || confirm('Leave this form? Its chang
  * @param {Field} field
  * @param {unknown} value
  * @param {string} id
+ * @param {string} name the name of the value for people
  */
-export function input(field, value, id) {
+export function input(field, value, id, name = field.name) {
   const type = typeOf(field);
   const given = value === undefined ? '' : typeof value === 'string' ? value : toJson(value);
+  if (field.secret && (type === 'text' || type === 'bytes')) return secretField(field, given, id, name);
   if (type === 'enum' || type === 'bool') {
     const known = field.values ?? ['false', 'true'];
     const options = given && !known.includes(given) ? [...known, given] : known;
@@ -131,6 +134,7 @@ function textOf(control) {
  */
 export async function valueIn(field, control) {
   if (control instanceof YamlEditor) return control.read();
+  if (control instanceof SecretField) return control.read(typeOf(field) === 'bytes');
   const text = textOf(control);
   return text === '' ? undefined : typeOf(field) === 'bool' ? text === 'true' : text;
 }

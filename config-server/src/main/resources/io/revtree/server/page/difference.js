@@ -3,6 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {foldable} from './folds.js';
 import {isNested, lineCount, nameOf, namingStep, scalar} from './outline.js';
 import {label, pointerOf} from './pointers.js';
+import {isSealed, secretNote} from './secrets.js';
 import {fold, gap, heading, key, line, summary, typeName, valueLines} from './yaml-lines.js';
 
 /** @import {Folds} from './folds.js' */
@@ -70,7 +71,8 @@ function stateLines({folds, actionOf}, pair, state, depth) {
     const style = isOld ? 'minus' : 'plus';
     if (part !== top) return {style};
     const side = isOld && other !== undefined ? nothing : actionOf?.(pair);
-    if (isNested(value) || other === undefined) return {style, side};
+    const note = isOld && other !== undefined ? nothing : secretNote(pair);
+    if (isNested(value) || other === undefined || isSealed(value) || isSealed(other)) return {style, side, note};
     const [head, middle, tail] = excerpt(value, other);
     return {style, side, text: html`${head}${isOld ? html`<del>${middle}</del>` : html`<ins>${middle}</ins>`}${tail}`};
   };

@@ -4,10 +4,11 @@ import * as edits from './edits.js';
 import {foldable} from './folds.js';
 import {arrival} from './origins.js';
 import {isNested, stepsIn} from './outline.js';
-import {Pair} from './pairs.js';
+import {isEqual, Pair} from './pairs.js';
 import {pointerOf} from './pointers.js';
 import {putBackButton, putBackFrom} from './put-back.js';
 import {targetLink} from './references.js';
+import {isSealed, revealable} from './secrets.js';
 import {editButton} from './value-editor.js';
 import {commitLink, differing, shown, text} from './values.js';
 import {valueLines} from './yaml-lines.js';
@@ -51,7 +52,7 @@ function putBackField(page, seen, node, field) {
   const {values, now, origins} = node;
   const earlier = seen.at ? values : origins.fields.get(name)?.before;
   if (!earlier || !now || !isWritable(page, node, field) || !differing(earlier, now).includes(name)) return nothing;
-  const old = text(earlier[name]);
+  const old = isSealed(earlier[name]) ? '' : text(earlier[name]);
   const run = () => edits.putBack(page, seen, now, field, earlier);
   return putBackButton(page, [name], run, old && old.length < 11 ? `Put back to ${old}` : undefined);
 }
@@ -71,8 +72,10 @@ const target = ({at}, {references}, field, steps) => (field.refers_to ? targetLi
  * @param {string} name
  */
 const valueNow = ({values, now}, name) =>
-  now && text(now[name]) !== text(values[name])
-    ? html` <small>${typeof now[name] === 'object' ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small>`
+  now && !isEqual(now[name], values[name])
+    ? html` <small
+        >${typeof now[name] === 'object' || isSealed(now[name]) ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small
+      >`
     : nothing;
 
 /**
@@ -124,6 +127,7 @@ function annotations(page, seen, node, field) {
         : nothing;
     return {
       style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${fresh.has(pointerOf(steps)) ? 'flash' : ''}`,
+      text: isSealed(value) ? revealable(page, seen, steps, value) : undefined,
       note: isTop ? valueNow(node, name) : isNested(value) ? nothing : target(seen, node, field, steps),
       side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>
         <div class="do">${edit(page, seen, node, field, steps)} ${putBack}</div>`,
@@ -164,7 +168,7 @@ export function fields(page, seen, node) {
     return html`<tr class="${changed.includes(name) ? 'flash' : ''} ${origin?.before ? '' : 'first'}">
       <th scope="row">${name}</th>
       <td class="plain">
-        ${shown(values[name])}${target(seen, node, field, [name])}${valueNow(node, name)}
+        ${isSealed(values[name]) ? html`<span class="value">${revealable(page, seen, [name], values[name])}</span>` : shown(values[name])}${target(seen, node, field, [name])}${valueNow(node, name)}
         <div class="slot"></div>
       </td>
       <td class="who">${origin ? setBy(origin) : nothing}</td>

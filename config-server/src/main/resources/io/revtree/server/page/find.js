@@ -3,7 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, newest} from './api.js';
 import {commitAt, state} from './heading.js';
 import * as places from './places.js';
-import {parseSearch} from './search-text.js';
+import {parseSearch, patternOf} from './search-text.js';
 import {textSearch} from './text-search.js';
 import {hints, lookUp, removals, topLists} from './top-lists.js';
 import {commitLink, text} from './values.js';
@@ -137,9 +137,8 @@ async function byText(url, question) {
 async function byPattern(url, question) {
   const {given, place, where, at, lists} = question;
   const after = url.searchParams.get('after') ?? '';
-  const pattern = place.startsWith('/') ? place : `/**${place && `/${places.segment(place)}`}`;
   /** @type {Items<FoundItem>} */
-  const {items, next} = await get('/v1/find', {pattern, where, at, after});
+  const {items, next} = await get('/v1/find', {pattern: patternOf(place), where, at, after});
   if (items.length === 1 && !next && !after) return {instead: places.href(items[0].path, at)};
   const wanted = where.map((condition) => condition.split(/[.=[]/)[0]);
   return {

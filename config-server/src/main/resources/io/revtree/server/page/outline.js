@@ -1,6 +1,7 @@
 // The shape of a JSON value, and the few words that tell it from others.
 import {toJson} from './json.js';
 import {member} from './pointers.js';
+import {isSealed, SEALED} from './secrets.js';
 
 const TYPE = '@type';
 const NAMES = ['name', 'id', 'key'];
@@ -50,6 +51,7 @@ export function typeOf(value) {
  */
 export function scalar(value) {
   if (typeOf(value)) return '';
+  if (isSealed(value)) return SEALED;
   return typeof value === 'string' && !AMBIGUOUS.test(value) ? value : toJson(value);
 }
 
@@ -75,7 +77,8 @@ export function lineCount(value, limit) {
  * Returns the member that names a message, if it has one.
  * @param {unknown} value
  */
-export const namingStep = (value) => NAMES.find((name) => ['string', 'number'].includes(typeof member(value, name)));
+export const namingStep = (value) =>
+  NAMES.find((name) => ['string', 'number'].includes(typeof member(value, name)) && !isSealed(member(value, name)));
 
 /**
  * Returns the first leaves of a value, each with the name of its field and its position.
@@ -117,10 +120,10 @@ function telling(leaves, naming, neighbour) {
  * @returns {string}
  */
 export function nameOf(value) {
-  if (!isComposite(value)) return typeof value === 'string' ? shortened(value) : '';
+  if (!isComposite(value)) return typeof value === 'string' && !isSealed(value) ? shortened(value) : '';
   const naming = namingStep(value);
   if (naming) return shortened(String(value[naming]));
-  const [first] = Array.isArray(value) ? [] : stepsIn(value);
+  const first = Array.isArray(value) ? undefined : stepsIn(value).find((step) => !isSealed(value[step]));
   return first === undefined ? '' : nameOf(value[first]);
 }
 

@@ -16,6 +16,8 @@ import {live} from './live.js';
 import {loginForm} from './login.js';
 import {preview} from './preview.js';
 import {refsView} from './refs.js';
+import {parseSearch, patternOf} from './search-text.js';
+import {refuseSecretSearch} from './secrets.js';
 import {openSwitcher} from './switcher.js';
 import {announce, toasts} from './toast.js';
 import {treeView} from './tree.js';
@@ -291,10 +293,19 @@ function skip(event) {
  * @param {URL} from
  * @param {string} text
  */
-function search(from, text) {
+async function search(from, text) {
   // A search stays in the revision that is shown.
   const at = /^\/(tree|find)/.test(places.route(from)) ? from.searchParams.get('at') : null;
-  page.go(places.link('/find', {text, at}));
+  const {place, where} = parseSearch(text);
+  try {
+    await refuseSecretSearch(patternOf(place), where, at);
+  } catch (caught) {
+    const {status, message, field} = asProblem(caught);
+    if (status === 401) return askForLogin();
+    if (field) /** @type {HTMLInputElement} */ (element('.top input')).value = '';
+    return tell(message);
+  }
+  await page.go(places.link('/find', {text, at}));
 }
 
 // The way back: each entry of the browser's history has its own position, and the place that one comes from is marked.

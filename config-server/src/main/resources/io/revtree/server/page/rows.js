@@ -5,6 +5,7 @@ import {chooseColumns} from './column-chooser.js';
 import {candidates, defaultColumns, fullName, heading, labelOf, sorted, valueAt} from './columns.js';
 import {entered, submitted} from './dom.js';
 import * as places from './places.js';
+import {badge, isSealed} from './secrets.js';
 import {text} from './values.js';
 
 const ROWS = 100;
@@ -100,9 +101,7 @@ export async function rows(page, url, seen, count) {
           >${hasKeys ? nothing : html`<span class="position">${item.key}</span> `}<bdi>${titleOf(item)}</bdi></a
         >
       </th>
-      ${columns
-        .map((column) => text(valueAt(item.value, column)))
-        .map((value) => html`<td title=${value || nothing}><span class="value">${value}</span></td>`)}
+      ${columns.map((column) => cell(valueAt(item.value, column)))}
     </tr>`;
 
   return html`<div class="tools">
@@ -151,6 +150,10 @@ export async function rows(page, url, seen, count) {
     }
     ${hasMore ? html`<p class="pager"><a class="button" href=${href({after: items.at(-1)?.key})}>Next ${ROWS}</a></p>` : nothing}`;
 }
+
+/** @param {unknown} value */
+const cell = (value) =>
+  html`<td title=${text(value) || nothing}><span class="value">${isSealed(value) ? badge : text(value)}</span></td>`;
 
 /**
  * @param {Seen} seen

@@ -1,4 +1,5 @@
 // The text of the search box: the arguments of the command find, with the quotes and blanks that people type.
+import {segment} from './places.js';
 
 const FIELD = String.raw`[^\s=/"'][^\s=]*`;
 const QUOTED_FIELD = `[^=/"'][^="']*`;
@@ -26,3 +27,9 @@ export function parseSearch(text) {
   const rest = text.replace(CONDITION, '').trim();
   return {place: rest.replace(/^(["'])(.*)\1$/, '$2'), where};
 }
+
+/**
+ * Returns the pattern for the place of a search. A key can stand at any depth.
+ * @param {string} place
+ */
+export const patternOf = (place) => (place.startsWith('/') ? place : `/**${place && `/${segment(place)}`}`);

@@ -7,6 +7,7 @@ import {isNested, nameOf, summaryOf} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {label, shortLabel, valueAt} from './pointers.js';
+import {secretChange, withoutSealed} from './secrets.js';
 import {commitLink, text} from './values.js';
 
 const STATES = 1000;
@@ -72,13 +73,15 @@ function step({before, after, oldSteps, steps, isMoved}, node) {
   const name = html`<span title=${label(position)}>${shortLabel(position)}</span
     >${element && element !== text(after) ? html` (<bdi>${element}</bdi>)` : nothing}`;
   if (isMoved) return html`${name} <bdi class="value">${nameOf(after)}</bdi> moved from #${oldSteps.at(-1)}`;
+  const ofSecret = secretChange({before, after});
+  if (ofSecret) return html`${name} <span class="secret-change">${ofSecret}</span>`;
   /** @param {unknown} value */
   const side = (value) =>
     value === undefined
       ? 'unset'
       : isNested(value)
         ? (typeof position.at(-1) === 'number' && nameOf(value)) || summaryOf(value)
-        : (text(before) !== text(after) && text(value)) || toJson(value);
+        : (text(before) !== text(after) && text(value)) || withoutSealed(toJson(value));
   const isWhole = typeof position.at(-1) === 'number' || isNested(before ?? after);
   if (isWhole && before === undefined) return html`${name} added <ins>${side(after)}</ins>`;
   if (isWhole && after === undefined) return html`${name} removed <del>${side(before)}</del>`;

@@ -13,6 +13,7 @@ import {originsOf} from './origins.js';
 import {hasShifted} from './positions.js';
 import {referencesOf, referrers} from './references.js';
 import {renameForm} from './rename.js';
+import {isSealed} from './secrets.js';
 import {pairsOf, stateAt, steps} from './steps.js';
 import {commitLink} from './values.js';
 
@@ -83,7 +84,7 @@ async function node(page, url, seen, isUpdate) {
   return html`${crumbs(path, at)}
     <div class="head">
       <h1 tabindex="-1">
-        <bdi>${path === '/' ? values.name || 'The tree' : places.title(path)}</bdi
+        <bdi>${path === '/' ? (!isSealed(values.name) && values.name) || 'The tree' : places.title(path)}</bdi
         >${isPosition ? html` <small><bdi>${labelOf(values)}</bdi></small>` : nothing}
       </h1>
       <div class="actions">

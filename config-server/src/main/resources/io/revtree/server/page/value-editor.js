@@ -19,6 +19,7 @@ import * as edits from './edits.js';
 import {TypedJson} from './json.js';
 import * as places from './places.js';
 import {fieldPathOf, label, shortLabel, valueAt, withValue} from './pointers.js';
+import {isSealed} from './secrets.js';
 import {keysFor, yamlEditor, yamlOf} from './yaml-editor.js';
 
 const ID = 'value';
@@ -109,7 +110,8 @@ async function controlOf({seen, values, steps}) {
   /** @type {Field} */
   const field =
     declared && (declared.wraps || declared.type !== 'message') ? {...declared, name} : {name, type, example: ''};
-  return {field, content: input(field, value, ID), isYaml: false};
+  if (declared?.secret || isSealed(value)) field.secret = true;
+  return {field, content: input(field, value, ID, label(steps)), isYaml: false};
 }
 
 /**
@@ -119,7 +121,7 @@ async function controlOf({seen, values, steps}) {
  */
 async function entered({values, steps}, field) {
   const value = await valueIn(field, controls()[0]);
-  if (value === undefined) return (field.wraps ?? field.type) === 'text' ? '' : undefined;
+  if (value === undefined) return (field.wraps ?? field.type) === 'text' && !field.secret ? '' : undefined;
   if (typeof valueAt(values, steps) !== 'number' || field.type !== 'number') return value;
   const text = String(value).trim();
   if (/^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(text)) return new TypedJson(text);

@@ -3,6 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {toJson} from './json.js';
 import {isNested, summaryOf, typeOf} from './outline.js';
 import * as places from './places.js';
+import {badge, isSealed, SEALED, withoutSealed} from './secrets.js';
 
 /** @type {[number, Intl.RelativeTimeFormatUnit][]} */
 const STEPS = [
@@ -40,7 +41,8 @@ export function time(iso) {
  */
 export function text(value) {
   if (value === undefined || value === null) return '';
-  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+  if (isSealed(value)) return SEALED;
+  return typeof value === 'object' ? withoutSealed(JSON.stringify(value)) : String(value);
 }
 
 /**
@@ -51,6 +53,7 @@ export function text(value) {
  */
 export function shown(value, other) {
   if (value === undefined) return html`<span class="unset">not set</span>`;
+  if (isSealed(value)) return html`<span class="value">${badge}</span>`;
   const isPlain = typeof value !== 'object' && value !== '' && (other === undefined || typeof other === typeof value);
   return html`<span class="value"
     >${isNested(value) ? summaryOf(value) : isPlain ? String(value) : typeOf(value) || toJson(value)}</span

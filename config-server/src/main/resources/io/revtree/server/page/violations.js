@@ -2,6 +2,7 @@
 import {html, nothing} from './lit/lit-html.js';
 import {changedFields, changes} from './changes.js';
 import * as places from './places.js';
+import {withoutSealed} from './secrets.js';
 
 /**
  * Returns the field of its node that a violation is in; empty for the node as a whole. It can also be the name of a oneof.
@@ -43,7 +44,7 @@ export function list(violations, placeOf = () => nothing) {
   const line = (one) =>
     html`<li>
       ${placeOf(one)} ${one.field ? html`<b><bdi>${one.field}</bdi></b>` : nothing}
-      ${one.value === undefined ? nothing : html`${one.field ? '= ' : ''}<code><bdi>${one.value}</bdi></code>`}
+      ${one.value === undefined ? nothing : html`${one.field ? '= ' : ''}<code><bdi>${withoutSealed(one.value)}</bdi></code>`}
       <span>${one.message}</span> <small>${one.rule}</small>
     </li>`;
   return violations.length

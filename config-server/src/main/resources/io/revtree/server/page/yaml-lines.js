@@ -4,6 +4,7 @@ import {mayLeave} from './controls.js';
 import {foldable} from './folds.js';
 import {isNested, lineCount, nameOf, namingStep, scalar, stepsIn, summaryOf, typeOf} from './outline.js';
 import {below} from './pointers.js';
+import {badge, isSealed} from './secrets.js';
 
 /** @import {Folds} from './folds.js' */
 
@@ -171,7 +172,9 @@ export function valueLines(folds, part, annotate) {
     const isName = typeof steps.at(-2) === 'number' && namingStep({[String(step)]: value});
     return line(
       depth,
-      html`${head}<span class="value ${isName ? 'name' : ''}">${extras.text ?? scalar(value)}</span>`,
+      html`${head}<span class="value ${isName ? 'name' : ''}"
+          >${extras.text ?? (isSealed(value) ? badge : scalar(value))}</span
+        >`,
       extras,
     );
   }
