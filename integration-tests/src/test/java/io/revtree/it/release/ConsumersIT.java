@@ -7,6 +7,7 @@ import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -30,6 +30,7 @@ class ConsumersIT {
 
     private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "consumers");
     private static final int MINUTES = 15;
+    private static final int LAST_LINES = 20;
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */
     private static final String PUBLISHED =
@@ -63,7 +64,9 @@ class ConsumersIT {
     void projectsOfUsersCompileCommitAndRead() throws Exception {
         Path published = published();
         Path projects = copyProjects();
-        List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-fae", "-T1C", "test"));
+        // One thread, because Maven 3.8 does not lock the local repository, to which all these projects write the same
+        // snapshots.
+        List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-fae", "test"));
         command.add("-Drevtree.repository=" + published);
         command.add("-Drevtree.version=" + version(published));
         for (Topology topology : List.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD)) {
@@ -72,7 +75,9 @@ class ConsumersIT {
         Path log = folder.resolve("log");
         ProcessBuilder builder = new ProcessBuilder(command);
         // Neither Maven nor the tests run for long enough to gain from the optimizing compiler.
-        builder.environment().merge("JAVA_TOOL_OPTIONS", " -XX:TieredStopAtLevel=1", String::concat);
+        // Without it, the default code cache has only a fifth of its size, and a JVM that fills it can fail.
+        builder.environment()
+                .merge("JAVA_TOOL_OPTIONS", " -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m", String::concat);
         Process maven = builder.directory(projects.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -85,7 +90,9 @@ class ConsumersIT {
             maven.descendants().forEach(ProcessHandle::destroyForcibly);
             maven.destroyForcibly();
         }
-        assertThat(maven.exitValue()).as(() -> errors(log)).isZero();
+        if (maven.exitValue() != 0) {
+            throw new AssertionError("Maven ended with " + maven.exitValue() + ":\n" + errors(log));
+        }
     }
 
     /** Copies the projects out of the checkout, whose settings Maven would use otherwise. */
@@ -110,11 +117,12 @@ class ConsumersIT {
         }
     }
 
-    private static String errors(Path log) {
-        try (Stream<String> lines = Files.lines(log)) {
-            return lines.filter(line -> line.startsWith("[ERROR]")).collect(Collectors.joining("\n"));
-        } catch (IOException e) {
-            return e.toString();
-        }
+    /** Returns Maven's errors, or the end of its output if it crashed or was killed without one. */
+    private static String errors(Path log) throws IOException {
+        List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+        List<String> errors =
+                lines.stream().filter(line -> line.contains("[ERROR]")).toList();
+        return String.join(
+                "\n", errors.isEmpty() ? lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()) : errors);
     }
 }
