@@ -90,7 +90,9 @@ final class Cassandra {
                 "-Dcassandra.consistent.rangemovement=false",
                 "-Dcassandra.system_auth.default_rf=" + count,
                 "-XX:MaxDirectMemorySize=256M",
-                "-XX:TieredStopAtLevel=1");
+                "-XX:TieredStopAtLevel=1",
+                // The option above would shrink it to 48 MB.
+                "-XX:ReservedCodeCacheSize=240m");
     }
 
     /** The tokens divide the ring into equal parts. */

@@ -26,8 +26,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Certificate authority with certificates for local servers and one client, created anew for each run and valid for a
- * month.
+ * Certificate authority with certificates for local servers and one client, kept in the build folder.
  *
  * @param authority certificate of the authority, as PEM
  * @param server certificate of the server, as PEM

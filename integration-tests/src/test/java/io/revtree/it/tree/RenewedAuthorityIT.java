@@ -37,7 +37,7 @@ class RenewedAuthorityIT {
     @CsvSource({"REDIS, rediss", "ETCD, etcds", "CONSUL, consuls"})
     @DisplayName("are unavailable to an open store until its file has the authority")
     void areUnavailableUntilTheFileIsRenewed(Topology topology, String scheme, @TempDir Path folder)
-            throws IOException, InterruptedException {
+            throws IOException {
         Servers servers = Stand.shared(topology);
         assumeFalse(servers.nodes().isEmpty(), "the servers are the user's own, and have no front for TLS");
         try (TlsFront front = new TlsFront(servers.nodes())) {
@@ -51,12 +51,15 @@ class RenewedAuthorityIT {
                         () -> store.compareAndSetRef(REF, null, bytes("one"))
                                 || Arrays.equals(store.readRef(REF), bytes("one")));
                 front.renewCertificates(() -> {});
-                // A resumed TLS session has the old certificate, and can be resumed for a second.
-                TimeUnit.SECONDS.sleep(2);
-                front.closeConnections();
 
                 AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
                 Eventually.holds("a write meets the new certificate", () -> {
+                    if (fault.get() == null) {
+                        // The connection has the old certificate, and so has the next one if it resumes the TLS
+                        // session, which it can for a second.
+                        TimeUnit.SECONDS.sleep(2);
+                        front.closeConnections();
+                    }
                     fault.set(catchThrowable(() -> store.compareAndSetRef(REF, bytes("other"), bytes("two"))));
                     return String.valueOf(fault.get()).contains("accepted before");
                 });
