@@ -55,7 +55,6 @@ record KeyFile(Path path) {
             throw wrongContent("it is a folder");
         }
         try (InputStream in = Files.newInputStream(path)) {
-            requireClosedToOthers();
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw wrongContent("it is larger than 1 MiB");
@@ -137,11 +136,16 @@ record KeyFile(Path path) {
      * Refuses a file that others can read or write. A file of root with the mode 440 is accepted, because Kubernetes and
      * systemd hand secrets to a service in that way.
      */
-    private void requireClosedToOthers() throws IOException {
+    void requireClosedToOthers() {
         if (!hasPermissions(path) || !Files.isRegularFile(path)) {
             return;
         }
-        PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class);
+        PosixFileAttributes file;
+        try {
+            file = Files.readAttributes(path, PosixFileAttributes.class);
+        } catch (IOException e) {
+            throw failure("cannot be read: " + reason(e));
+        }
         Set<PosixFilePermission> mode = file.permissions();
         boolean isHandedOver = !mode.contains(OWNER_WRITE)
                 && Set.of("root", "0").contains(file.owner().getName());

@@ -113,6 +113,23 @@ public final class Keyring {
     }
 
     /**
+     * Checks that the file has the key with which a schema seals secrets. A schema without a key passes.
+     *
+     * @param schema the schema of a state, as {@link ConfigSnapshot#schema} returns it
+     * @throws SecretException if the file lacks that key
+     */
+    public void checkOpens(Schema schema) {
+        String publicKey = schema.sealingKey();
+        if (publicKey != null && find(idOf(publicKey)) == null) {
+            throw new SecretException(
+                    null,
+                    "the key file " + file.path() + " lacks the key " + idOf(publicKey)
+                            + ", with which the secrets are sealed; its newest key is " + idOf(publicKey())
+                            + ". Name the file of this tree, as the last `revtree rekey` has left it");
+        }
+    }
+
+    /**
      * Returns the key file.
      *
      * @return the path as it was given
@@ -143,6 +160,8 @@ public final class Keyring {
         } catch (IllegalArgumentException e) {
             throw file.wrongContent(String.valueOf(e.getMessage()));
         }
+        // The permissions come second, because `chmod` is not the remedy for a wrong file.
+        file.requireClosedToOthers();
         return byId;
     }
 }

@@ -5,6 +5,7 @@ import io.revtree.cli.admin.CompressCommand;
 import io.revtree.cli.admin.CopyCommand;
 import io.revtree.cli.admin.GcCommand;
 import io.revtree.cli.admin.InitCommand;
+import io.revtree.cli.admin.KeygenCommand;
 import io.revtree.cli.admin.PruneCommand;
 import io.revtree.cli.admin.SchemaCommand;
 import io.revtree.cli.admin.ServeCommand;
@@ -71,11 +72,12 @@ import picocli.CommandLine.Spec;
             "be used, 130 ended by Ctrl-C.",
             "",
             "Environment:",
-            "  REVTREE_STORE    the URL of the store, if there is no --store or --server",
-            "  REVTREE_SERVER   the URL of a server, if there is no --store or --server",
-            "  REVTREE_TOKEN    your token for the server, if there is no --token-file",
-            "  REVTREE_AUTHOR   the author of commits, if there is no --author",
-            "  REVTREE_PROTOC   the protobuf compiler that init and schema use"
+            "  REVTREE_STORE     the URL of the store, if there is no --store or --server",
+            "  REVTREE_SERVER    the URL of a server, if there is no --store or --server",
+            "  REVTREE_TOKEN     your token for the server, if there is no --token-file",
+            "  REVTREE_AUTHOR    the author of commits, if there is no --author",
+            "  REVTREE_KEY_FILE  the file with the private key of secrets, if there is no --key-file",
+            "  REVTREE_PROTOC    the protobuf compiler that init and schema use"
         })
 final class Revtree implements Program, Runnable {
 
@@ -110,6 +112,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("watch", WatchCommand.class);
         COMMANDS.put("serve", ServeCommand.class);
         COMMANDS.put("token", TokenCommand.class);
+        COMMANDS.put("keygen", KeygenCommand.class);
         COMMANDS.put("copy", CopyCommand.class);
         COMMANDS.put("backup", BackupCommand.class);
         COMMANDS.put("prune", PruneCommand.class);

@@ -49,6 +49,7 @@ class UsageTest {
                 "cherry-pick",
                 "revert",
                 "watch",
+                "keygen",
                 "copy",
                 "backup",
                 "verify",

@@ -54,6 +54,8 @@ class ShellParityTest {
             "init",
             "serve",
             "token",
+            "keygen",
+            "rekey",
             "copy",
             "backup",
             "prune",
@@ -67,7 +69,7 @@ class ShellParityTest {
 
     /** The options that choose a door or its caller, or that a command does not act on itself. */
     private static final Set<String> OTHER_OPTIONS =
-            Set.of("--store", "--server", "--token-file", "--author", "--help", "--stacktrace");
+            Set.of("--store", "--server", "--token-file", "--key-file", "--author", "--help", "--stacktrace");
 
     /** The options with which {@code schema} needs the store itself. */
     private static final Set<String> UPGRADE_OPTIONS = Set.of(

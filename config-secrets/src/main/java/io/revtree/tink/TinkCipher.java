@@ -29,6 +29,8 @@ public final class TinkCipher implements SecretCipher {
 
     private static final String PUBLIC_PREFIX = "revtree:public:";
 
+    private static final String ONLY_PUBLIC = "it holds a public key, which seals secrets but cannot reveal them";
+
     /** Every call names this configuration, so Tink's global registry stays as the application has set it. */
     private static final Configuration TINK = HybridConfig2026.get();
 
@@ -102,11 +104,12 @@ public final class TinkCipher implements SecretCipher {
     /** Parses a keyset. A failure has no cause, because the messages of parsers quote their input. */
     private static KeysetHandle parse(String file) {
         if (file.strip().startsWith(PUBLIC_PREFIX)) {
-            throw new IllegalArgumentException("it holds a public key, which seals secrets but cannot reveal them");
+            throw new IllegalArgumentException(ONLY_PUBLIC);
         }
         KeysetHandle keyset;
         try {
             keyset = TinkJsonProtoKeysetFormat.parseKeyset(file, TINK, InsecureSecretKeyAccess.get());
+            // Tink parses a key only when it is asked for it.
             keyset.getPrimary();
             for (int i = 0; i < keyset.size(); i++) {
                 keyset.getAt(i);
@@ -119,7 +122,7 @@ public final class TinkCipher implements SecretCipher {
 
     private static PrivateKey privateKey(Key key) {
         if (key instanceof HpkePublicKey) {
-            throw new IllegalArgumentException("it holds a public key, which seals secrets but cannot reveal them");
+            throw new IllegalArgumentException(ONLY_PUBLIC);
         }
         if (!(key instanceof HpkePrivateKey hpke) || !hpke.getParameters().equals(PARAMETERS)) {
             throw new IllegalArgumentException(

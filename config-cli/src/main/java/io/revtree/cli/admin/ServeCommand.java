@@ -7,8 +7,10 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.Keyring;
 import io.revtree.Retention;
 import io.revtree.cli.command.Author;
+import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.terminal.CommandEnd;
@@ -131,14 +133,22 @@ public final class ServeCommand extends StoreCommand {
     @Mixin
     private Author author = new Author();
 
+    @Mixin
+    private KeyFileOption keyFile = new KeyFileOption();
+
     @Override
     protected void run(Output out) {
         String name = author.name(terminal());
         Duration age = retention == null ? null : age(retention);
+        String url = store().urlToWrite();
+        Keyring keyring = keyFile.read(terminal());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 JvmGcMetrics pauses = new JvmGcMetrics();
-                OpenTree tree = OpenTree.load(store().urlToWrite(), branch(), name, new RevtreeMetrics(registry))) {
+                OpenTree tree = OpenTree.load(url, branch(), name, keyring, new RevtreeMetrics(registry))) {
+            if (keyring != null) {
+                keyring.checkOpens(tree.root().head().schema());
+            }
             List.<MeterBinder>of(pauses, new JvmMemoryMetrics(), new ProcessorMetrics(), new UptimeMetrics())
                     .forEach(metrics -> metrics.bindTo(registry));
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())

@@ -2,10 +2,12 @@ package io.revtree.cli.command;
 
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
 import io.revtree.service.TreeService;
 import io.revtree.service.root.RootService;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import org.jspecify.annotations.Nullable;
 
 /** A store and its tree, open in this process for the duration of one command. */
 public final class OpenTree implements AutoCloseable {
@@ -24,18 +26,16 @@ public final class OpenTree implements AutoCloseable {
      * @param url the URL of the store
      * @param branch the branch to work on
      * @param author the author of commits
+     * @param keyring the private keys; null for none
      * @param observer the observer of the tree
      */
-    public static OpenTree load(String url, String branch, String author, ConfigObserver observer) {
+    public static OpenTree load(
+            String url, String branch, String author, @Nullable Keyring keyring, ConfigObserver observer) {
         KvStore store = KvStores.open(url);
         try {
-            return new OpenTree(
-                    store,
-                    ConfigRoot.builder(store)
-                            .branch(branch)
-                            .author(author)
-                            .observer(observer)
-                            .load());
+            ConfigRoot.Builder builder =
+                    ConfigRoot.builder(store).branch(branch).author(author).observer(observer);
+            return new OpenTree(store, builder.load());
         } catch (Throwable e) {
             store.close();
             throw e;

@@ -1,5 +1,8 @@
 package io.revtree.cli.command;
 
+import io.revtree.Keyring;
+import io.revtree.cli.terminal.Terminal;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -38,16 +41,42 @@ public abstract class ServiceCommand extends TreeCommand {
         return address().open(namedBranch(), null, this::note);
     }
 
+    /** Opens the tree for reading secrets: a store with the named key file, a server with its own. */
+    protected final TreeConnection openToReveal(KeyFileOption key) {
+        return open(null, key, key::read);
+    }
+
     /** Opens the tree for a change of tags or branches, which has no author. */
     protected final TreeConnection openToWrite() {
         return address().open(namedBranch(), "", this::note);
     }
 
     /** Opens the tree for a commit, or for its dry run. */
-    protected final TreeConnection openToCommit(Author author, boolean isDryRun) {
+    protected final TreeConnection openToCommit(Author author, KeyFileOption key, boolean isDryRun) {
         if (author.isGiven() && address() instanceof ServerAddress) {
             throw usage("at a server, the owner of the token is the author; leave out --author");
         }
-        return address().open(namedBranch(), isDryRun ? null : author.name(terminal()), this::note);
+        TreeConnection tree = open(isDryRun ? null : author.name(terminal()), key, key::readForCommit);
+        try {
+            if (key.namesFile()) {
+                key.noteIfUseless(tree.head().schema(), this::note);
+            }
+            return tree;
+        } catch (RuntimeException e) {
+            tree.close();
+            throw e;
+        }
+    }
+
+    private TreeConnection open(
+            @Nullable String author, KeyFileOption key, Function<Terminal, @Nullable Keyring> reader) {
+        if (address() instanceof StoreAddress store) {
+            return store.open(namedBranch(), author, reader.apply(terminal()), this::note);
+        }
+        if (key.isGiven()) {
+            throw usage(
+                    "a server uses the key file that it was started with, and yours is never sent to it; leave out --key-file");
+        }
+        return address().open(namedBranch(), author, this::note);
     }
 }

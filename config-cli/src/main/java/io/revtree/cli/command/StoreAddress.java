@@ -1,6 +1,7 @@
 package io.revtree.cli.command;
 
 import io.revtree.ConfigObserver;
+import io.revtree.Keyring;
 import io.revtree.service.value.Arguments;
 import io.revtree.store.StoreUrl;
 import java.util.Objects;
@@ -37,10 +38,16 @@ public record StoreAddress(String url) implements TreeAddress {
 
     @Override
     public TreeConnection open(@Nullable String branch, @Nullable String author, Consumer<String> warnings) {
+        return open(branch, author, null, warnings);
+    }
+
+    /** Opens the tree with private keys, or with null without any. */
+    TreeConnection open(
+            @Nullable String branch, @Nullable String author, @Nullable Keyring keyring, Consumer<String> warnings) {
         String name = Objects.requireNonNullElse(branch, MAIN);
         OpenTree tree = author == null
-                ? OpenTree.load(urlToRead(), name, "", new WatchWarnings(warnings))
-                : OpenTree.load(urlToWrite(), name, author, new WatchWarnings(warnings));
+                ? OpenTree.load(urlToRead(), name, "", keyring, new WatchWarnings(warnings))
+                : OpenTree.load(urlToWrite(), name, author, keyring, new WatchWarnings(warnings));
         return new TreeConnection(tree.service(), null, tree::close);
     }
 

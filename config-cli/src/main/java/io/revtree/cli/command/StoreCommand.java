@@ -39,6 +39,6 @@ public abstract class StoreCommand extends TreeCommand {
     /** Opens the tree for work that makes no commit; for a dry run, only to read. */
     protected final OpenTree open(boolean isDryRun) {
         return OpenTree.load(
-                isDryRun ? store().urlToRead() : store().urlToWrite(), branch(), "", new ConfigObserver() {});
+                isDryRun ? store().urlToRead() : store().urlToWrite(), branch(), "", null, new ConfigObserver() {});
     }
 }

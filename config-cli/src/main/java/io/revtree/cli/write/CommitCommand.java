@@ -9,6 +9,7 @@ import io.revtree.Violation;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.IgnoreRulesOption;
+import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.ConflictLines;
@@ -57,6 +58,9 @@ public abstract class CommitCommand extends ServiceCommand {
     @Mixin
     private IgnoreRulesOption ignoreRules = new IgnoreRulesOption();
 
+    @Mixin
+    private KeyFileOption key = new KeyFileOption();
+
     /** Creates a command, whose options picocli sets. */
     protected CommitCommand() {}
 
@@ -82,7 +86,7 @@ public abstract class CommitCommand extends ServiceCommand {
 
     /** Opens the tree for the commit. */
     protected final TreeConnection open() {
-        return openToCommit(author, dryRun);
+        return openToCommit(author, key, dryRun);
     }
 
     /**
