@@ -5,8 +5,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.revtree.schema.CombinedSchemas;
 import io.revtree.schema.Declarations;
 import io.revtree.schema.OwnerOptions;
+import io.revtree.schema.SecretComparison;
+import io.revtree.schema.SensitiveFields;
 import io.revtree.schema.TreeSchema;
 import io.revtree.value.LeafDiff;
 import io.revtree.value.NestedValue;
@@ -255,6 +258,25 @@ public final class Schema {
     }
 
     /**
+     * Returns the fields that are not secrets, although {@link Builder#markedSecrets annotations} call them sensitive.
+     *
+     * @return by the full name of each field, sorted, the reason why it cannot be a secret; an empty text if it can
+     */
+    public Map<String, String> plainSensitiveFields() {
+        return Collections.unmodifiableMap(SensitiveFields.plainIn(tree));
+    }
+
+    /**
+     * Returns how the secrets of another stored version differ.
+     *
+     * @param newer the schema of another commit, or a result of {@link #upgradedTo}
+     * @return the differences
+     */
+    public SecretChanges secretChangesTo(Schema newer) {
+        return SecretComparison.changes(tree, newer.tree);
+    }
+
+    /**
      * Returns the key that seals the secrets.
      *
      * @return the public key; null if the schema has none
@@ -269,18 +291,22 @@ public final class Schema {
      * @return a new builder
      */
     public Builder toBuilder() {
-        Builder builder = new Builder(tree.root().defaultInstance()).anyTypes(further == null ? tree.files() : further);
+        if (further == null) {
+            return builder(files(), toString()).anyTypes(files());
+        }
+        Builder builder = new Builder(tree.root().defaultInstance()).anyTypes(further);
         builder.children.putAll(declarations.children());
         builder.roles.putAll(declarations.roles());
         builder.merges.putAll(declarations.merges());
         builder.options = declarations.options();
+        builder.marksSensitive = declarations.marksSensitive();
         return builder;
     }
 
     /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
-     * Deep merges, merge keys, references, unique fields and the switch of rules change only where the other version
+     * Deep merges, merge keys, references, unique fields, secrets, the key and the switch of rules change only where the other version
      * states them. Rules on values are shown as they are written.
      *
      * @param newer the other version
@@ -288,6 +314,18 @@ public final class Schema {
      */
     public List<String> changesTo(Schema newer) {
         return tree.changesTo(newer.tree);
+    }
+
+    /**
+     * Returns the schema that a tree with this one has after {@link ConfigBranch#upgradeSchema}.
+     *
+     * @param newer the schema of the upgrade
+     * @return that schema, with the owner's options that it does not state and the types for an Any that it lacks
+     * @throws SchemaMismatchException as {@link #checkReplaces} does
+     */
+    public Schema upgradedTo(Schema newer) {
+        newer.checkReplaces(this);
+        return ofStored(CombinedSchemas.upgraded(tree, newer.tree));
     }
 
     /**
@@ -336,6 +374,7 @@ public final class Schema {
         private final Map<String, FieldRole> roles = new HashMap<>();
         private final Map<String, MergePolicy> merges = new HashMap<>();
         private OwnerOptions options = OwnerOptions.NONE;
+        private boolean marksSensitive;
         private FileDescriptorSet further = FileDescriptorSet.getDefaultInstance();
 
         private Builder(Message prototype) {
@@ -527,6 +566,18 @@ public final class Schema {
         }
 
         /**
+         * Makes {@link #secret(String) secrets} of the fields with {@code debug_redact}, {@code udpa.annotations.sensitive}
+         * or {@code xds.annotations.v3.sensitive}, unless the files or this builder say otherwise for a field.
+         * {@link Schema#plainSensitiveFields} names those that cannot be secrets.
+         *
+         * @return this builder
+         */
+        public Builder markedSecrets() {
+            marksSensitive = true;
+            return this;
+        }
+
+        /**
          * Sets the key that seals the secrets. A tree gets it when it is created, or by {@link ConfigBranch#upgradeSchema},
          * which seals all values anew if the tree has another key.
          *
@@ -558,7 +609,7 @@ public final class Schema {
          * @throws InvalidSchemaException if it has faults, with a list of all
          */
         public Schema build() {
-            return Schema.of(prototype, new Declarations(children, roles, merges, options), further);
+            return Schema.of(prototype, new Declarations(children, roles, merges, options, marksSensitive), further);
         }
     }
 }

@@ -101,6 +101,10 @@ final class ProtoFile {
         return message.getOneofDeclCount() - 1;
     }
 
+    FileDescriptorProto.Builder file() {
+        return file;
+    }
+
     /** Returns the schema of trees whose root is the message {@code t.Root}. */
     Schema.Builder schema() {
         return Schema.builder(FileDescriptorSet.newBuilder().addFile(file).build(), "t.Root");

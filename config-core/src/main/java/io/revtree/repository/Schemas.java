@@ -3,6 +3,7 @@ package io.revtree.repository;
 import static io.revtree.schema.CombinedSchemas.withAnyTypesOf;
 import static io.revtree.schema.CombinedSchemas.withMergedOptions;
 import static io.revtree.schema.CombinedSchemas.withOptionsOf;
+import static io.revtree.schema.CombinedSchemas.withSecretHoldersOf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.SchemaMismatchException;
@@ -13,24 +14,30 @@ import io.revtree.object.StoredObject;
 import io.revtree.schema.CombinedSchemas;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.SchemaBody;
+import io.revtree.schema.SecretComparison;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. So a program
  * with an older schema never replaces a newer one, and programs whose schemas differ only in names do not keep
  * replacing each other's. A program that was opened by the stored schema brings none to its commits.
  *
- * <p>The owner's options, such as deep merges and rules, stay as the head has them, unless the commit is an upgrade of the schema
+ * <p>The owner's options, such as deep merges, rules and secrets, stay as the head has them, unless the commit is an upgrade of the schema
  * or a merge. Thread-safe.
  */
 public final class Schemas {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Schemas.class);
 
     private final ObjectReader reader;
     private final TreeSchema program;
@@ -38,6 +45,7 @@ public final class Schemas {
     private final boolean isOwn;
     private final SchemaCache cache;
     private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** Schemas that were combined from two others. They may not be in the store yet. */
     private final ConcurrentMap<BlobId, StoredObject> combined = new ConcurrentHashMap<>();
@@ -110,6 +118,7 @@ public final class Schemas {
         BlobId known = next.get(head);
         if (known == null) {
             known = compare(head);
+            warnOfPlainFields(known);
             next.put(head, known);
         }
         return known;
@@ -123,10 +132,38 @@ public final class Schemas {
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
         if (!program.replaces(theirs)) {
-            return idOf(withOptionsOf(withAnyTypesOf(theirs, program), theirs), theirs, head);
+            TreeSchema known = withAnyTypesOf(theirs, program);
+            TreeSchema kept = withSecretHoldersOf(known, program);
+            List<String> unsealable = SecretComparison.unsealable(program, kept);
+            if (unsealable.isEmpty()) {
+                if (kept != known) {
+                    kept.checkKeepsNumbersOf(theirs);
+                }
+                return idOf(withOptionsOf(kept, theirs), theirs, head);
+            }
+            // Only the program's own types can seal all that it writes.
+            if (!program.extendsOrEquals(theirs)) {
+                throw new SchemaMismatchException("the tree's schema lacks " + String.join(", ", unsealable)
+                        + ", which can hold secrets, and the program's lacks " + program.lacks(theirs)
+                        + "; store a schema that has both first, with revtree schema --schema FILE");
+            }
         }
         program.checkKeepsNumbersOf(theirs);
         return idOf(withOptionsOf(withAnyTypesOf(program, theirs), theirs), program, stored.id());
+    }
+
+    /** Warns once if the program marks fields as secrets that a schema of the tree does not. */
+    private void warnOfPlainFields(BlobId linked) {
+        List<String> plain = program.hasSecrets()
+                ? SecretComparison.changes(read(linked), program).marked()
+                : List.of();
+        if (!plain.isEmpty() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "The program marks fields as secrets that the tree stores in plain text. To seal them, call"
+                            + " upgradeSchema, or run: revtree schema --secret {}{}",
+                    String.join(" --secret ", plain),
+                    read(linked).sealingKey() == null ? " --seal-with FILE (revtree keygen FILE makes a key)" : "");
+        }
     }
 
     /** Returns the id of a schema that was made from another one, whose id is known. */

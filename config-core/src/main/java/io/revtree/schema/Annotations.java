@@ -75,6 +75,11 @@ final class Annotations {
         return number(message.getOptions().toByteArray(), MERGE);
     }
 
+    /** Returns whether a field has true as the value of the option with a number. */
+    static boolean isSet(FieldDescriptorProto field, int option) {
+        return number(field.getOptions().toByteArray(), option) != 0;
+    }
+
     private static long number(byte[] options, int number) {
         long value = 0;
         WireCursor cursor = new WireCursor(options, 0, options.length);

@@ -2,13 +2,17 @@ package io.revtree.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.InvalidSchemaException;
 import io.revtree.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The schemas that are made of several versions: the types of one, completed by what only the others have, with the
@@ -27,7 +31,9 @@ public final class CombinedSchemas {
                 && !newer.options.states(OwnerOption.RULES)
                 && !newer.types.rules().isPresent();
         TreeSchema all = withAnyTypesOf(newer, older);
-        TreeSchema both = keepsRules ? withRuledTypesOf(all, older) : all;
+        TreeSchema ruled = keepsRules ? withRuledTypesOf(all, older) : all;
+        TreeSchema both =
+                older.hasSecrets() && newer.extendsOrEquals(older) ? withSecretHoldersOf(ruled, older) : ruled;
         return withRuleDeclarationsOf(
                 with(both, optionsFor(older, both, keepsRules).overlaidBy(both.options)), older);
     }
@@ -36,35 +42,39 @@ public final class CombinedSchemas {
      * Returns a schema with the owner's options as a stored one has them. Only declarations that the stored one lacks
      * keep their own.
      *
-     * @throws SchemaMismatchException if a stored rule has no place in the schema
+     * @throws SchemaMismatchException if a stored rule or secret has no place in the schema
      */
     public static TreeSchema withOptionsOf(TreeSchema schema, TreeSchema stored) {
         if (stored == schema) {
             return schema;
         }
-        TreeSchema both = withRuledTypesOf(schema, stored);
+        TreeSchema both = withSecretHoldersOf(withRuledTypesOf(schema, stored), stored);
         refuseLoss(rulesLost(stored, both));
         OwnerOptions options = optionsNewTo(both, List.of(stored), stored.hasRules())
                 .overlaidBy(optionsFor(stored, both, stored.hasRules()));
-        return withRuleDeclarationsOf(with(both, options), stored);
+        TreeSchema made = withRuleDeclarationsOf(with(both, options), stored);
+        SecretComparison.checkMadeOf(made, stored);
+        SecretComparison.checkSameMarks(stored, made);
+        return made;
     }
 
     /**
      * Returns a schema with each of the owner's options from the side of a merge that changed it. Only declarations
      * that both sides lack keep their own.
      *
-     * @throws SchemaMismatchException if both sides changed an option differently, or a new rule has no place in the schema
+     * @throws SchemaMismatchException if both sides changed an option differently, or a new rule or a secret has no place in the schema
      */
     public static TreeSchema withMergedOptions(
             TreeSchema schema, List<TreeSchema> bases, TreeSchema ours, TreeSchema theirs) {
         boolean mergesRules =
                 ours.hasRules() || theirs.hasRules() || bases.stream().anyMatch(TreeSchema::hasRules);
-        TreeSchema all = withRuledTypesOf(withRuledTypesOf(schema, ours), theirs);
+        TreeSchema ruled = withRuledTypesOf(withRuledTypesOf(schema, ours), theirs);
+        TreeSchema all = withSecretHoldersOf(withSecretHoldersOf(ruled, ours), theirs);
         List<String> lost = new ArrayList<>(rulesLost(ours, all));
         lost.addAll(rulesLost(theirs, all));
         bases.forEach(base -> lost.removeAll(Set.copyOf(rulesLost(base, all))));
         refuseLoss(lost);
-        OwnerOptions merged = OwnerOptions.merge(
+        OwnerOptions merged = OptionMerge.of(
                 bases.stream().map(base -> optionsFor(base, all, mergesRules)).toList(),
                 optionsFor(ours, all, mergesRules),
                 optionsFor(theirs, all, mergesRules),
@@ -72,6 +82,7 @@ public final class CombinedSchemas {
                 theirs.types);
         TreeSchema made =
                 with(all, optionsNewTo(all, List.of(ours, theirs), mergesRules).overlaidBy(merged));
+        SecretComparison.checkMadeOf(made, ours, theirs);
         return withRuleDeclarationsOf(withRuleDeclarationsOf(made, ours), theirs);
     }
 
@@ -81,6 +92,12 @@ public final class CombinedSchemas {
                 schema,
                 other.anyTypes.lackedBy(SchemaFiles.messages(schema.files()).keySet(), other.files()));
         return both == schema ? schema : withRuleDeclarationsOf(both, other);
+    }
+
+    /** Returns a schema with the fields and messages of another one that can hold secrets, as far as they fit it. */
+    public static TreeSchema withSecretHoldersOf(TreeSchema schema, TreeSchema other) {
+        List<GenericDescriptor> lacked = SecretComparison.holdersLacked(other, schema);
+        return lacked.isEmpty() ? schema : withRuleDeclarationsOf(completed(schema, other, lacked), other);
     }
 
     /** Returns the set options of a schema in the names of another version, with or without the rules on values. */
@@ -100,7 +117,7 @@ public final class CombinedSchemas {
 
     private static List<String> rulesLost(TreeSchema schema, TreeSchema version) {
         List<String> lost = new ArrayList<>(rulesAltered(schema, version));
-        lost.addAll(schema.hasRules() ? schema.options.rulesLostIn(schema.types, version.types) : List.of());
+        lost.addAll(schema.hasRules() ? schema.options.rules().lostIn(schema.types, version.types) : List.of());
         return lost;
     }
 
@@ -134,10 +151,25 @@ public final class CombinedSchemas {
 
     /** Returns a schema with the types of another one with rules, where it lacks them or has older versions. */
     private static TreeSchema withRuledTypesOf(TreeSchema schema, TreeSchema other) {
+        if (!other.hasRules()) {
+            return schema;
+        }
+        Stream<Descriptor> holders = other
+                .types
+                .reaching(other.options.rulesByType(other.types).keySet())
+                .stream()
+                .map(other.types.byName()::get)
+                .filter(Objects::nonNull);
+        return completed(
+                schema,
+                other,
+                Stream.concat(other.options.places(other.types), holders).toList());
+    }
+
+    /** Returns a schema with the newer versions of its types that another one has, and with some declarations of that. */
+    private static TreeSchema completed(TreeSchema schema, TreeSchema other, List<GenericDescriptor> wanted) {
         FileDescriptorSet files = schema.files();
-        FileDescriptorSet all = other.hasRules()
-                ? RuledTypes.add(files, schema.types, other.files(), other.types, other.options)
-                : files;
+        FileDescriptorSet all = CompletedTypes.add(files, schema.types, other.files(), other.types, wanted);
         if (all.equals(files)) {
             return schema;
         }
@@ -149,7 +181,7 @@ public final class CombinedSchemas {
                     all,
                     (annotated, both) -> annotated.overlaidBy(schema.options).fitting(both));
         } catch (InvalidSchemaException e) {
-            return schema; // The files do not fit together. The caller refuses if that costs a rule.
+            return schema; // The files do not fit together. The caller refuses if that costs a rule or a secret.
         }
     }
 

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param roles access to a field by its full name
  * @param merges merge policy by the full name of the message type
  * @param options the options of the tree's owner
+ * @param marksSensitive whether the {@link SensitiveFields} are secrets
  */
 public record Declarations(
         Map<String, List<String>> children,
         Map<String, FieldRole> roles,
         Map<String, MergePolicy> merges,
-        OwnerOptions options) {
+        OwnerOptions options,
+        boolean marksSensitive) {
 
     /** No declarations: the annotations alone count. */
     public static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
@@ -42,7 +44,15 @@ public record Declarations(
     /** Creates declarations without options of the owner. */
     public Declarations(
             Map<String, List<String>> children, Map<String, FieldRole> roles, Map<String, MergePolicy> merges) {
-        this(children, roles, merges, OwnerOptions.NONE);
+        this(children, roles, merges, OwnerOptions.NONE, false);
+    }
+
+    /** Returns the owner's options of a schema whose files state some. */
+    OwnerOptions over(OwnerOptions annotated, SchemaTypes types) {
+        String root = types.root().getFullName();
+        OwnerOptions stated =
+                annotated.overlaidBy(options.withImpliedSwitch(root)).withImpliedSwitch(root);
+        return marksSensitive ? SensitiveFields.marked(types, stated) : stated;
     }
 
     /**

@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
+import io.revtree.Keyring;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -128,13 +129,26 @@ enum OwnerOption {
         }
     },
 
-    SECRET(7761781, Target.FIELD, Form.BOOL, "secrets"),
+    SECRET(7761781, Target.FIELD, Form.BOOL, "secrets") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor place, String value, SchemaTypes types) {
+            return SecretMarks.typeProblem((FieldDescriptor) place);
+        }
+    },
 
     SEALING_KEY(7761782, Target.MESSAGE, Form.TEXT, "secrets") {
         @Override
         @Nullable
         String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            return unlessRoot(place, types);
+            return value.chars().allMatch(c -> c > ' ' && c <= '~')
+                    ? unlessRoot(place, types)
+                    : "its sealing_key is not a public key; give the word that revtree keygen prints";
+        }
+
+        @Override
+        String shown(String value, SchemaTypes types) {
+            return value.equals(OFF) ? "none" : Keyring.idOf(value);
         }
     },
 

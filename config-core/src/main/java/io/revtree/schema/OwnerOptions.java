@@ -7,9 +7,9 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import io.revtree.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +24,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -143,6 +142,16 @@ public final class OwnerOptions {
         return filter((place, value) -> !place.option().isValueRule());
     }
 
+    /** Returns the values of one option alone. */
+    OwnerOptions only(OwnerOption option) {
+        return filter((place, value) -> place.option() == option);
+    }
+
+    /** Returns the places at which an option is set or stated to be off, in order. */
+    Set<Place> stated() {
+        return Collections.unmodifiableSet(values.keySet());
+    }
+
     /** Calls an action for each option that is set, with its value. */
     void forEach(BiConsumer<OwnerOption, String> action) {
         set().values.forEach((place, value) -> action.accept(place.option(), value));
@@ -247,15 +256,14 @@ public final class OwnerOptions {
         return carried(from, to, lost -> {});
     }
 
-    /** Returns the rules that have no place in another version of their types, or do not fit it, for people. */
-    List<String> rulesLostIn(SchemaTypes from, SchemaTypes to) {
+    /** Returns the set options that have no place in another version of their types, or do not fit it, for people. */
+    List<String> lostIn(SchemaTypes from, SchemaTypes to) {
         Set<String> lost = new LinkedHashSet<>();
-        OwnerOptions unused =
-                rules().carried(from, to, place -> lost.add(place.option().label() + " of " + place.name()));
+        OwnerOptions unused = carried(from, to, place -> lost.add(place.option().label() + " of " + place.name()));
         return List.copyOf(lost);
     }
 
-    /** A rule goes to every type that reads the values of its own; any other option goes to the first. */
+    /** A rule or a secret goes to every type that reads the values of its own; any other option goes to the first. */
     private OwnerOptions carried(SchemaTypes from, SchemaTypes to, Consumer<Place> lost) {
         if (values.isEmpty()) {
             return this;
@@ -271,7 +279,7 @@ public final class OwnerOptions {
             }
             List<@Nullable GenericDescriptor> targets = new ArrayList<>();
             targets.add(counterparts.apply(here));
-            if (option.isRule()) {
+            if (option.isRule() || option == OwnerOption.SECRET) {
                 successors
                         .getOrDefault(SchemaTypes.owner(here).getFullName(), Set.of())
                         .forEach(type -> targets.add(SchemaTypes.within(type, here)));
@@ -323,54 +331,6 @@ public final class OwnerOptions {
     /** Returns these options without those at the places of others. */
     OwnerOptions without(OwnerOptions others) {
         return filter((place, value) -> !others.values.containsKey(place));
-    }
-
-    /**
-     * Takes each value from the side that changed it. All options are in the names of the same types.
-     *
-     * @param bases the options of the merge bases; where they differ, both sides count as changed
-     * @param ourTypes the types that declare our rules, for the message
-     * @throws SchemaMismatchException if the sides changed a value differently, with a list of all
-     */
-    static OwnerOptions merge(
-            List<OwnerOptions> bases,
-            OwnerOptions ours,
-            OwnerOptions theirs,
-            SchemaTypes ourTypes,
-            SchemaTypes theirTypes) {
-        Map<Place, String> values = new HashMap<>();
-        List<String> conflicts = new ArrayList<>();
-        for (Place place : ours.overlaidBy(theirs).values.keySet()) {
-            Set<String> base = bases.stream().map(each -> each.get(place)).collect(Collectors.toSet());
-            String mine = ours.get(place);
-            String their = theirs.get(place);
-            if (mine.equals(their) || base.equals(Set.of(their))) {
-                values.put(place, mine);
-            } else if (base.equals(Set.of(mine))) {
-                values.put(place, their);
-            } else {
-                OwnerOption option = place.option();
-                conflicts.add("%s of %s (ours %s, theirs %s)"
-                        .formatted(
-                                option.label(),
-                                place.name(),
-                                option.shown(mine, ourTypes),
-                                option.shown(their, theirTypes)));
-            }
-        }
-        OwnerOptions merged = new OwnerOptions(values);
-        if (conflicts.isEmpty() && !merged.has(OwnerOption.RULES)) {
-            merged.set().values.keySet().stream()
-                    .filter(place -> place.option().impliesRules())
-                    .forEach(place ->
-                            conflicts.add("the rules (one has switched them off, the other has declared %s of %s)"
-                                    .formatted(place.option().label(), place.name())));
-        }
-        if (!conflicts.isEmpty()) {
-            throw new SchemaMismatchException("both sides have changed " + SchemaProblems.firstOf(conflicts)
-                    + "; give one branch the value of the other first, with revtree schema");
-        }
-        return merged;
     }
 
     /** Returns a line for each value that the options of a newer version of the types change. */

@@ -61,7 +61,7 @@ final class RuleComparison {
         boolean hasSameOptions = options.carried(older, newer).rules().equals(newerOptions.rules())
                 && options.of(OwnerOption.PREDEFINED_RULE).equals(newerOptions.of(OwnerOption.PREDEFINED_RULE));
         if (!hasSameOptions
-                || !options.rulesLostIn(older, newer).isEmpty()
+                || !options.rules().lostIn(older, newer).isEmpty()
                 || !altered().isEmpty()) {
             return false;
         }

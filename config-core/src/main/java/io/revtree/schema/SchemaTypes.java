@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -73,8 +74,12 @@ record SchemaTypes(
     }
 
     boolean isKeyedChild(FieldDescriptor field) {
-        List<String> key = Annotations.childKey(declared(field));
-        return key != null && !key.isEmpty();
+        return !childKey(field).isEmpty();
+    }
+
+    /** Returns the names of the key fields of a container; none for any other field. */
+    List<String> childKey(FieldDescriptor field) {
+        return Objects.requireNonNullElse(Annotations.childKey(declared(field)), List.of());
     }
 
     boolean isChild(FieldDescriptor field) {
@@ -162,7 +167,7 @@ record SchemaTypes(
                                 field.getMessageType().getFullName(), held -> new ArrayList<>())
                         .add(name)));
         Set<String> found = new HashSet<>(names);
-        found.add("google.protobuf.Any");
+        found.add(SecretMarks.ANY);
         Deque<String> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {
             holders.getOrDefault(open.remove(), List.of()).stream()

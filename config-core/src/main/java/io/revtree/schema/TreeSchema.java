@@ -131,14 +131,10 @@ public final class TreeSchema {
      * @param further files whose messages an Any can hold, with their imports
      */
     public static TreeSchema compile(Message prototype, Declarations declarations, FileDescriptorSet further) {
-        String root = prototype.getDescriptorForType().getFullName();
-        return compile(
-                prototype,
-                declarations,
-                further,
-                (annotated, types) -> annotated
-                        .overlaidBy(declarations.options().withImpliedSwitch(root))
-                        .withImpliedSwitch(root));
+        TreeSchema schema = compile(prototype, declarations, further, declarations::over);
+        SchemaProblems.refuse(SecretMarks.problems(schema.types, schema.options));
+        SchemaProblems.refuse(SecretMarks.markedExtensions(schema.files()));
+        return schema;
     }
 
     /** @param options makes the options of the schema from those that the files state */
@@ -362,7 +358,7 @@ public final class TreeSchema {
      * Checks that this schema can replace another one in a tree. Names may differ.
      *
      * @throws SchemaMismatchException if it contradicts the other one, moves a name to another number or lacks
-     *     something, with a list of all
+     *     something, or if the secrets of one do not fit the other, with a list of all
      */
     public void checkReplaces(TreeSchema older) {
         List<String> differences = differences(older, this);
@@ -374,6 +370,9 @@ public final class TreeSchema {
         if (!extendsOrEquals(older)) {
             throw new SchemaMismatchException("the new schema lacks what that of the tree has: " + lacks(older)
                     + "; add it, since a tree keeps all that it ever had");
+        }
+        if (hasSecrets() || older.hasSecrets()) {
+            SecretComparison.checkUpgrade(older, CombinedSchemas.upgraded(older, this));
         }
     }
 
@@ -406,7 +405,7 @@ public final class TreeSchema {
             return SchemaChanges.between(this, upgraded, lines);
         }
         List<String> lines = new ArrayList<>(options.changesTo(upgraded.options, types, upgraded.types));
-        options.rulesLostIn(types, upgraded.types).forEach(rule -> lines.add("- " + rule));
+        options.rules().lostIn(types, upgraded.types).forEach(rule -> lines.add("- " + rule));
         return SchemaChanges.between(this, upgraded, lines);
     }
 

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
             "  revtree init --schema network.proto --root access.Network",
             "  revtree init --include protos --schema protos/a/b.proto --root a.Root --child a.Root.items=id",
             "  revtree init --schema gateway.proto --root a.Gateway --deep-merge --merge-key a.Host.routes=name",
-            "  revtree init --schema lab.proto --root a.Lab --rules --refers-to a.Port.profile=/profiles"
+            "  revtree init --schema lab.proto --root a.Lab --rules --refers-to a.Port.profile=/profiles",
+            "  revtree init --schema lab.proto --root a.Lab --secret a.User.password --seal-with lab.key"
         })
 public final class InitCommand extends StoreCommand {
 
@@ -92,6 +93,9 @@ public final class InitCommand extends StoreCommand {
     private RuleOptions rules = new RuleOptions();
 
     @Mixin
+    private SecretOptions secrets = new SecretOptions();
+
+    @Mixin
     private Author author = new Author();
 
     @Override
@@ -102,6 +106,7 @@ public final class InitCommand extends StoreCommand {
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
+        secrets.check();
         String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
         FileDescriptorSet set = new SchemaFiles(protoc).read(files, includes);
@@ -109,8 +114,10 @@ public final class InitCommand extends StoreCommand {
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
+        secrets.addTo(builder, null);
         Schema schema = builder.build();
         declared.forEach(child -> child.checkEffect(schema));
+        secrets.checkKeyOf(schema);
         try (KvStore store = KvStores.open(url);
                 ConfigRoot tree = ConfigRoot.builder(store, schema)
                         .branch(branch())
@@ -122,6 +129,7 @@ public final class InitCommand extends StoreCommand {
             CommitId first = tree.head().commit().id();
             merging.noteIdleKeys(schema.isDeepMerge(), this::note);
             rules.noteIdleRules(schema, this::note);
+            secrets.noteSensitiveFields(schema, this::note);
             landed("the tree was created with commit " + first);
             out.line(first.toString());
         }

@@ -11,6 +11,7 @@ import io.revtree.InvalidSchemaException;
 import io.revtree.PreparedCommit;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
+import io.revtree.SecretChanges;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
@@ -61,7 +62,8 @@ import picocli.CommandLine.Parameters;
             "  revtree schema --schema network.proto --dry-run",
             "  revtree schema --schema network.proto -m 'add the serial number'",
             "  revtree schema --deep-merge --merge-key a.Host.routes=name",
-            "  revtree schema --rules --unique a.Port.address --dry-run"
+            "  revtree schema --rules --unique a.Port.address --dry-run",
+            "  revtree schema --secret a.User.password --seal-with lab.key"
         })
 public final class SchemaCommand extends ServiceCommand {
 
@@ -130,6 +132,9 @@ public final class SchemaCommand extends ServiceCommand {
     private RuleOptions rules = new RuleOptions();
 
     @Mixin
+    private SecretOptions secrets = new SecretOptions();
+
+    @Mixin
     private KeepViolationsOption keepViolations = new KeepViolationsOption();
 
     @Mixin
@@ -147,7 +152,7 @@ public final class SchemaCommand extends ServiceCommand {
     }
 
     private boolean changes() {
-        return !files.isEmpty() || merging.isGiven() || rules.isGiven();
+        return !files.isEmpty() || merging.isGiven() || rules.isGiven() || secrets.isGiven();
     }
 
     @Override
@@ -157,7 +162,7 @@ public final class SchemaCommand extends ServiceCommand {
         boolean commits = dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven();
         if (lacksFiles || (changes() ? prints : commits)) {
             throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
-                    + " the options for merges and rules change the schema with or without it;"
+                    + " the options for merges, rules and secrets change the schema with or without it;"
                     + " otherwise the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
         }
         if (folder == null ? withService : !names.isEmpty() || output != null) {
@@ -166,6 +171,7 @@ public final class SchemaCommand extends ServiceCommand {
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
+        secrets.check();
         if (changes()) {
             upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), declared, out);
         } else {
@@ -194,12 +200,17 @@ public final class SchemaCommand extends ServiceCommand {
             if (!all && names.isEmpty()) {
                 printOtherFiles("Merge keys", schema.mergeKeys(), schema, out);
                 printOtherFiles("References", schema.references(), schema, out);
-                Map<String, String> unique = new TreeMap<>();
-                schema.uniqueFields().forEach(field -> unique.put(field, ""));
-                printOtherFiles("Unique fields", unique, schema, out);
+                printOtherFiles("Unique fields", withoutValues(schema.uniqueFields()), schema, out);
+                printOtherFiles("Secrets", withoutValues(schema.secretFields()), schema, out);
                 rules.noteIdleRules(schema, this::note);
             }
         }
+    }
+
+    private static Map<String, String> withoutValues(Set<String> fields) {
+        Map<String, String> byField = new TreeMap<>();
+        fields.forEach(field -> byField.put(field, ""));
+        return byField;
     }
 
     /** Adds comments for the options of fields that the root's file does not show. */
@@ -252,24 +263,40 @@ public final class SchemaCommand extends ServiceCommand {
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
+        secrets.addTo(builder, stored.sealingKey());
         Schema newer = builder.childrenOf(stored).build();
         Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
-        newer.checkReplaces(stored);
+        Schema result = stored.upgradedTo(newer);
+        secrets.checkKeyOf(result);
+        SecretChanges sealing = stored.secretChangesTo(result);
+        String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
         try (KvStore store = KvStores.open(dryRun ? address.urlToRead() : address.urlToWrite());
                 ConfigRoot root = ConfigRoot.builder(store, newer)
-                        .branch(Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN))
+                        .branch(branch)
                         .author(author.name(terminal()))
                         .load()) {
             if (ConfigRoot.formatVersion(store) > 1) {
-                noteLockedOut(stored, newer);
+                noteLockedOut(stored, result);
             }
             stored.changesTo(newer).forEach(out::line);
             merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
             if (!stored.hasRules()) {
                 rules.noteIdleRules(newer, this::note);
             }
+            if (!files.isEmpty() || secrets.isGiven()) {
+                secrets.noteSensitiveFields(result, this::note);
+            }
             end(root.with(commitOptions()).prepareUpgradeSchema(message), out);
+            out.flush();
+            SecretNotes.ofMarks(sealing, this::note);
+            if (!dryRun
+                    && (!sealing.marked().isEmpty()
+                            || (sealing.hasOtherKey() && !stored.secretFields().isEmpty()))) {
+                SecretNotes.afterResealing(root, branch, this::note);
+            } else if (!dryRun && !sealing.isEmpty()) {
+                SecretNotes.ofOtherBranches(root, branch, this::note);
+            }
         } catch (RuleViolationException e) {
             e.violations().forEach(new ViolationLines(out)::print);
             out.flush();
@@ -288,6 +315,11 @@ public final class SchemaCommand extends ServiceCommand {
             note("programs of releases 0.1 and 0.2 cannot read a schema with " + (gainsRules ? "rules" : "deep merges")
                     + "; any that still runs fails on this branch from this commit on, and commits nothing"
                     + (gainsRules ? ". Later programs need config-rules to commit" : ""));
+        }
+        if (newer.sealingKey() != null && stored.sealingKey() == null) {
+            note(
+                    "programs of releases 0.1 and 0.2 cannot read a schema with secrets; any that still runs fails on this"
+                            + " branch from this commit on, and commits nothing. Later programs need config-secrets to write a secret");
         }
     }
 

@@ -17,45 +17,43 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completion of a program's files by the types of a stored schema with rules. A program can have an older version of a
- * type that only an Any holds, or none; the rules of that type must keep their places. Used once.
+ * Completion of a schema's files by the types of another version, which is usually the stored one. A program can have
+ * an older version of a type that only an Any holds, or none; the rules and secrets of that type must keep their places.
+ * Used once.
  */
-final class RuledTypes {
+final class CompletedTypes {
 
     private final SchemaTypes storedTypes;
     private final UnaryOperator<@Nullable GenericDescriptor> counterparts;
 
-    private RuledTypes(SchemaTypes types, SchemaTypes storedTypes) {
+    private CompletedTypes(SchemaTypes types, SchemaTypes storedTypes) {
         this.storedTypes = storedTypes;
         this.counterparts = storedTypes.counterpartsIn(types);
     }
 
     /**
      * Returns files with the stored messages and enums that they lack, or of which they have older versions. A file
-     * that they lack is added if it has options or types that can hold rules, or if an addition needs it.
+     * that they lack is added if it has a wanted declaration, or if an addition needs it.
+     *
+     * @param wanted declarations of the stored types
      */
     static FileDescriptorSet add(
             FileDescriptorSet files,
             SchemaTypes types,
             FileDescriptorSet stored,
             SchemaTypes storedTypes,
-            OwnerOptions storedOptions) {
-        RuledTypes ruled = new RuledTypes(types, storedTypes);
+            List<GenericDescriptor> wanted) {
+        CompletedTypes completion = new CompletedTypes(types, storedTypes);
         Map<String, FileDescriptorProto> all = SchemaFiles.byName(files);
-        Set<String> needed = storedOptions
-                .places(storedTypes)
+        Set<String> needed = wanted.stream()
                 .filter(place -> !(place instanceof FieldDescriptor field && field.isExtension()))
-                .filter(place -> ruled.counterparts.apply(place) == null)
+                .filter(place -> completion.counterparts.apply(place) == null)
                 .map(place -> place.getFile().getName())
                 .collect(Collectors.toCollection(HashSet::new));
-        storedTypes.reaching(storedOptions.rulesByType(storedTypes).keySet()).stream()
-                .map(storedTypes.byName()::get)
-                .filter(type -> type != null && ruled.counterparts.apply(type) == null)
-                .forEach(type -> needed.add(type.getFile().getName()));
         for (FileDescriptorProto file : stored.getFileList()) {
             FileDescriptorProto own = all.get(file.getName());
             if (own != null && !file.getName().startsWith("google/protobuf/")) {
-                FileDescriptorProto whole = ruled.completed(own, file);
+                FileDescriptorProto whole = completion.completed(own, file);
                 if (!whole.equals(own)) {
                     all.put(file.getName(), whole);
                     needed.add(file.getName());

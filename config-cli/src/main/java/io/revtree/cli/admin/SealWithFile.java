@@ -1,0 +1,47 @@
+package io.revtree.cli.admin;
+
+import io.revtree.Keyring;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Text;
+import io.revtree.spi.SecretCipher;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file of {@code --seal-with}: a key file, or the public key alone as {@code keygen} prints it.
+ *
+ * @param publicKey the public key; in a key file that of the newest key
+ * @param keyring the private keys; null if the file has none
+ */
+record SealWithFile(String publicKey, @Nullable Keyring keyring) {
+
+    /** A public key with white space around it is shorter, and any key file is longer. */
+    private static final int PUBLIC_BYTES_MAX = 128;
+
+    /** Reads a file. No fault quotes its content. */
+    static SealWithFile read(Path file) {
+        try {
+            if (Files.isRegularFile(file) && Files.size(file) <= PUBLIC_BYTES_MAX) {
+                String publicKey = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII).strip();
+                check(publicKey, "--seal-with " + file + " is not a key file, and ");
+                return new SealWithFile(publicKey, null);
+            }
+        } catch (IOException e) {
+            throw new CommandFault(file + " cannot be read: " + Text.reason(e), e);
+        }
+        Keyring keyring = Keyring.read(file);
+        return new SealWithFile(keyring.publicKey(), keyring);
+    }
+
+    /** Refuses a text that is not a public key, with a message that has a given beginning. */
+    static void check(String publicKey, String beginning) {
+        try {
+            SecretCipher.Encrypter unused = SecretCipher.load().encrypter(publicKey);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFault(beginning + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.revtree.cli.admin;
+
+import io.revtree.Keyring;
+import io.revtree.Schema;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Text;
+import io.revtree.cli.terminal.UsageFault;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code init} and {@code schema} that declare secrets and their key. They override annotations. */
+final class SecretOptions {
+
+    private static final String MARKED = "marked";
+
+    @Option(
+            names = "--secret",
+            paramLabel = "FIELD",
+            description = "Seal the values of a field: pkg.Message.field, or 'marked' for all fields with debug_redact"
+                    + " or Envoy's sensitive. Needs a key and format version 2.")
+    private List<String> secret = List.of();
+
+    @Option(
+            names = "--no-secret",
+            paramLabel = "FIELD",
+            description = "Do not seal the values of a field. Sealed values stay as they are.")
+    private List<String> notSecret = List.of();
+
+    @Option(
+            names = "--seal-with",
+            paramLabel = "FILE",
+            description =
+                    "Seal secrets with the key in a file of revtree keygen, or with the public key that it prints."
+                            + " The tree stores only the public key.")
+    private @Nullable Path sealWith;
+
+    /** The content of the file, which a pipe gives only once. */
+    private @Nullable SealWithFile key;
+
+    /** Returns whether any of the options is given. */
+    boolean isGiven() {
+        return !secret.isEmpty() || !notSecret.isEmpty() || sealWith != null;
+    }
+
+    /** Refuses options that contradict each other, and reads the key. */
+    void check() {
+        if (notSecret.contains(MARKED)) {
+            throw new UsageFault("--no-secret takes single fields; write each as pkg.Message.field");
+        }
+        if (!Collections.disjoint(secret, notSecret)) {
+            throw new UsageFault("--secret and --no-secret name the same field; give one of them");
+        }
+        key = sealWith == null ? null : SealWithFile.read(sealWith);
+    }
+
+    /**
+     * Declares what the options say.
+     *
+     * @param storedKey the key of the tree; it overrides that of the files, which may have been printed before a rekeying
+     */
+    void addTo(Schema.Builder schema, @Nullable String storedKey) {
+        if (secret.contains(MARKED)) {
+            schema.markedSecrets();
+        }
+        secret.stream().filter(field -> !field.equals(MARKED)).forEach(schema::secret);
+        notSecret.forEach(field -> schema.secret(field, false));
+        String publicKey = key != null ? key.publicKey() : storedKey;
+        if (publicKey != null) {
+            schema.sealWith(publicKey);
+        }
+    }
+
+    /** Returns the private keys in the file of {@code --seal-with}; null if there are none. */
+    @Nullable
+    Keyring keyring() {
+        return key == null ? null : key.keyring();
+    }
+
+    /** Refuses a schema for the tree that has secrets and no usable key. */
+    void checkKeyOf(Schema result) {
+        String publicKey = result.sealingKey();
+        if (publicKey == null && !result.secretFields().isEmpty()) {
+            throw new CommandFault(
+                    "the schema has " + Text.count(result.secretFields().size(), "secret", "secrets")
+                            + " and no key; make one with revtree keygen FILE, and give --seal-with FILE");
+        }
+        if (publicKey != null && key == null) {
+            SealWithFile.check(publicKey, result + ": its sealing_key is wrong; ");
+        }
+    }
+
+    /** Names the sensitive fields that {@code --secret marked} has left out, or else tells that there are some to mark. */
+    void noteSensitiveFields(Schema result, Consumer<String> notes) {
+        List<String> plain = new ArrayList<>();
+        result.plainSensitiveFields().forEach((field, problem) -> {
+            if (notSecret.contains(field)) {
+                return;
+            }
+            if (problem.isEmpty()) {
+                plain.add(field);
+            } else if (secret.contains(MARKED)) {
+                // The remedy behind the semicolon is for a field that was named.
+                notes.accept(field + " is sensitive, but is not made a secret: " + problem.split(";", 2)[0]);
+            }
+        });
+        if (!plain.isEmpty() && !secret.contains(MARKED)) {
+            notes.accept("%s debug_redact or sensitive, and %s stored in plain text: %s; revtree schema --secret marked"
+                            .formatted(
+                                    Text.count(plain.size(), "field has", "fields have"),
+                                    plain.size() == 1 ? "is" : "are",
+                                    SecretNotes.some(plain))
+                    + " makes secrets of such fields");
+        }
+    }
+}
