@@ -11,7 +11,9 @@ import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -24,19 +26,25 @@ final class ErrorReporter {
 
     private final PrintWriter err;
     private final boolean stackTrace;
+    private final TypedValues values;
 
-    ErrorReporter(OutputStream err, boolean stackTrace) {
+    /** Creates the reporter for the arguments of the program. */
+    ErrorReporter(OutputStream err, List<String> arguments) {
         this.err = new PrintWriter(err, true, StandardCharsets.UTF_8);
-        this.stackTrace = stackTrace;
+        this.stackTrace = arguments.contains("--stacktrace");
+        this.values = TypedValues.of(arguments);
     }
 
     int report(Throwable fault) {
         if (fault instanceof Output.ReaderGoneException) {
             return 0;
         }
-        err.println("revtree: " + oneLine(message(fault)));
-        if (stackTrace) {
-            fault.printStackTrace(err);
+        err.println("revtree: " + oneLine(values.hiddenIn(message(fault))));
+        // Picocli's own message quotes all arguments that are too many.
+        if (stackTrace && (values.isEmpty() || !(fault instanceof UnmatchedArgumentException))) {
+            StringWriter trace = new StringWriter();
+            fault.printStackTrace(new PrintWriter(trace));
+            err.print(values.hiddenIn(trace.toString()));
         }
         err.flush();
         return code(fault);
@@ -53,7 +61,7 @@ final class ErrorReporter {
         return fault instanceof StoreException ? STORE : REFUSED;
     }
 
-    private static String message(Throwable fault) {
+    private String message(Throwable fault) {
         String message = String.valueOf(fault.getMessage());
         if (fault instanceof ParameterException usage) {
             String command = usage.getCommandLine().getCommandSpec().qualifiedName();
@@ -78,13 +86,18 @@ final class ErrorReporter {
     }
 
     /** Returns the message of picocli, or a plain one where picocli's names its own classes. */
-    private static String usage(ParameterException fault, String message) {
+    private String usage(ParameterException fault, String message) {
         if (fault instanceof UnmatchedArgumentException unmatched) {
             String first = unmatched.getUnmatched().get(0);
+            boolean command = fault.getCommandLine().getParent() == null;
+            if (!command && !values.canName(unmatched)) {
+                return "argument " + values.position(first)
+                        + (unmatched.isUnknownOption() ? " is not an option" : " is one too many")
+                        + "; it is not shown, since it may be a secret";
+            }
             if (unmatched.isUnknownOption()) {
                 return "there is no option " + first;
             }
-            boolean command = fault.getCommandLine().getParent() == null;
             return command ? "there is no command " + first : "the argument \"" + first + "\" is one too many";
         }
         return message.replaceFirst("^Error: ", "");

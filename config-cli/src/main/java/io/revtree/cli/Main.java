@@ -40,7 +40,7 @@ public final class Main {
 
     /** Runs one command. */
     static int run(Terminal terminal, String... args) {
-        ErrorReporter faults = new ErrorReporter(terminal.err(), List.of(args).contains("--stacktrace"));
+        ErrorReporter faults = new ErrorReporter(terminal.err(), List.of(args));
         try {
             refuseUnreadable(args);
             StringWriter help = new StringWriter();
@@ -62,7 +62,7 @@ public final class Main {
             out.flush();
             return 0;
         } catch (Output.NotWrittenException | Output.ReaderGoneException e) {
-            return new ErrorReporter(terminal.err(), false).report(e);
+            return new ErrorReporter(terminal.err(), List.of()).report(e);
         }
     }
 

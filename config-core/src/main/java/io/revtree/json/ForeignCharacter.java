@@ -31,4 +31,16 @@ public final class ForeignCharacter {
                 ? Character.toString(c) + " has no meaning here"
                 : "the character U+" + "%04X".formatted(c) + " does not belong here; remove it";
     }
+
+    /**
+     * Returns the words of {@link #problem} for a character that may be part of a secret.
+     *
+     * @param c the character
+     * @return the words, which name it only if it is a quotation mark
+     */
+    public static String unquoted(int c) {
+        return isTypographicQuote(c)
+                ? problem(c)
+                : "this character does not belong here; remove it, or write it in a text in quotes";
+    }
 }

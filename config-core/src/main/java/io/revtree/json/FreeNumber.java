@@ -42,7 +42,8 @@ final class FreeNumber {
         return new UnfitJsonException(
                 json,
                 problem + "; write it as a text, in quotes: "
-                        + UnfitJsonException.shown(new JsonPrimitive(Scalars.text(json))));
+                        + UnfitJsonException.shown(new JsonPrimitive(Scalars.text(json))),
+                problem + "; write it as a text, in quotes");
     }
 
     /** Returns whether a text is one of those that programs write for a double, so that whatever they have read can be written back. */

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -35,6 +36,9 @@ public final class JsonCodec {
     /** Returns the types of the schema that a message type belongs to. */
     private final Function<Descriptor, JsonTypes> types;
 
+    /** Returns the full names of the secret fields in the schema that a message type belongs to. Only errors ask. */
+    private final Function<Descriptor, Set<String>> secrets;
+
     /**
      * Creates a codec for the messages of a schema.
      *
@@ -53,10 +57,32 @@ public final class JsonCodec {
     public JsonCodec(Descriptor root, Map<String, Descriptor> others) {
         JsonTypes only = new JsonTypes(root, others);
         types = type -> only;
+        secrets = type -> Set.of();
     }
 
-    private JsonCodec(Function<Descriptor, JsonTypes> types) {
+    private JsonCodec(Function<Descriptor, JsonTypes> types, Function<Descriptor, Set<String>> secrets) {
         this.types = types;
+        this.secrets = secrets;
+    }
+
+    /**
+     * Returns this codec with errors that quote nothing which can be a secret.
+     *
+     * @param secretsOf returns the full names of the secret fields in the schema that a message type belongs to
+     * @return the codec
+     */
+    public JsonCodec withSecrets(Function<Descriptor, Set<String>> secretsOf) {
+        return new JsonCodec(types, secretsOf);
+    }
+
+    /**
+     * Returns whether a schema has secret fields, so that an error must not quote input whose field is unknown.
+     *
+     * @param schemaType any type of the schema
+     * @return true if it has some
+     */
+    public boolean hasSecrets(Descriptor schemaType) {
+        return !secrets.apply(schemaType).isEmpty();
     }
 
     /**
@@ -73,13 +99,16 @@ public final class JsonCodec {
             Function<S, Descriptor> rootOf,
             Function<S, Map<String, Descriptor>> othersOf) {
         Map<Descriptor, JsonTypes> byRoot = new ConcurrentHashMap<>();
-        return new JsonCodec((Descriptor type) -> {
-            S schema = schemaOf.apply(type);
-            if (byRoot.size() > SCHEMAS_MAX) {
-                byRoot.clear();
-            }
-            return byRoot.computeIfAbsent(rootOf.apply(schema), root -> new JsonTypes(root, othersOf.apply(schema)));
-        });
+        return new JsonCodec(
+                (Descriptor type) -> {
+                    S schema = schemaOf.apply(type);
+                    if (byRoot.size() > SCHEMAS_MAX) {
+                        byRoot.clear();
+                    }
+                    return byRoot.computeIfAbsent(
+                            rootOf.apply(schema), root -> new JsonTypes(root, othersOf.apply(schema)));
+                },
+                type -> Set.of());
     }
 
     /**
@@ -252,12 +281,13 @@ public final class JsonCodec {
      * @throws InvalidJsonException where the text does not follow its syntax, or does not fit the field
      */
     public @Nullable Object readValue(JsonSource source, FieldDescriptor field, boolean isElement) {
-        return read(
-                        source,
-                        field.getContainingType(),
-                        field.getFullName(),
-                        false,
-                        (reader, json) -> Optional.ofNullable(reader.read(json, field, isElement)))
+        return read(source, field.getContainingType(), field.getFullName(), false, (reader, json) -> {
+                    try {
+                        return Optional.ofNullable(reader.read(json, field, isElement));
+                    } catch (UnfitJsonException e) {
+                        throw e.of(field);
+                    }
+                })
                 .orElse(null);
     }
 
@@ -283,18 +313,35 @@ public final class JsonCodec {
         return types.apply(schemaType).all();
     }
 
+    /**
+     * Parses a text without reading it as a message.
+     *
+     * @param source the text
+     * @param schemaType any type of the schema that the text is meant for
+     * @return the value
+     * @throws InvalidJsonException where the text does not follow its syntax
+     */
+    public JsonElement parse(JsonSource source, Descriptor schemaType) {
+        try {
+            return source.parse();
+        } catch (InvalidJsonException e) {
+            throw hasSecrets(schemaType) ? e.unquoted() : e;
+        }
+    }
+
     private <T> T read(
             JsonSource source,
             Descriptor type,
             String name,
             boolean whole,
             BiFunction<MessageReader, JsonElement, T> read) {
-        JsonElement element = source.parse();
+        JsonElement element = parse(source, type);
         try {
             return read.apply(new MessageReader(types.apply(type), source, whole), element);
         } catch (UnfitJsonException e) {
             UnfitJsonException inText = e.below(source.place());
-            throw new InvalidJsonException(inText, source.positionOf(inText.place()), name);
+            InvalidJsonException fault = InvalidJsonException.of(inText, source.positionOf(inText.place()), name);
+            throw inText.mayQuote(secrets.apply(type)) ? fault.unquoted() : fault;
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class JsonPart implements JsonSource {
 
     private final JsonText text;
+    private final BooleanSupplier hasSecrets;
     private final JsonElement value;
     private final String place;
 
-    private JsonPart(JsonText text, JsonElement value, String place) {
+    private JsonPart(JsonText text, BooleanSupplier hasSecrets, JsonElement value, String place) {
         this.text = text;
+        this.hasSecrets = hasSecrets;
         this.value = value;
         this.place = place;
     }
@@ -34,12 +37,17 @@ public final class JsonPart implements JsonSource {
      * @param text the JSON
      * @param itemsMax the greatest lengths of lists in the outermost object, by their places, such as {@code $.edits};
      *     the parser stops at the first item too many
+     * @param hasSecrets tells whether the text can have secrets, so that errors quote no value; asked only for an error
      * @return the outermost value
      * @throws InvalidJsonException if the text is not JSON, has a name twice, or is over a limit
      */
-    public static JsonPart parse(String name, String text, Map<String, Integer> itemsMax) {
+    public static JsonPart parse(String name, String text, Map<String, Integer> itemsMax, BooleanSupplier hasSecrets) {
         JsonText strict = JsonText.strict(name, text, itemsMax);
-        return new JsonPart(strict, strict.parse(), "$");
+        try {
+            return new JsonPart(strict, hasSecrets, strict.parse(), "$");
+        } catch (InvalidJsonException e) {
+            throw hasSecrets.getAsBoolean() ? e.unquoted() : e;
+        }
     }
 
     @Override
@@ -125,7 +133,7 @@ public final class JsonPart implements JsonSource {
     }
 
     private JsonPart part(String name) {
-        return new JsonPart(text, object().get(name), place + "." + name);
+        return new JsonPart(text, hasSecrets, object().get(name), place + "." + name);
     }
 
     private JsonObject object() {
@@ -144,7 +152,7 @@ public final class JsonPart implements JsonSource {
     public List<JsonPart> items() {
         if (value instanceof JsonArray list) {
             return IntStream.range(0, list.size())
-                    .mapToObj(index -> new JsonPart(text, list.get(index), place + "[" + index + "]"))
+                    .mapToObj(index -> new JsonPart(text, hasSecrets, list.get(index), place + "[" + index + "]"))
                     .toList();
         }
         throw misplaced("a list");
@@ -190,7 +198,8 @@ public final class JsonPart implements JsonSource {
     }
 
     private InvalidJsonException misplaced(String expected) {
-        return refusal(UnfitJsonException.shown(value) + " stands where " + expected + " belongs");
+        String shown = hasSecrets.getAsBoolean() ? UnfitJsonException.kind(value) : UnfitJsonException.shown(value);
+        return refusal(shown + " stands where " + expected + " belongs");
     }
 
     /**

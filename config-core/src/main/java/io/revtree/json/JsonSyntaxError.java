@@ -38,6 +38,9 @@ final class JsonSyntaxError {
     private final String text;
     private final boolean isStrict;
 
+    /** Whether the reason may have parts of the text. */
+    private final boolean quotes;
+
     /** The positions of all brackets that are open. */
     private final Deque<Integer> open = new ArrayDeque<>();
 
@@ -48,7 +51,8 @@ final class JsonSyntaxError {
     /** Position of a typographic quotation mark within the last string; it may have been meant as the end. */
     private int quoteWithin = -1;
 
-    private JsonSyntaxError(String text, boolean isStrict) {
+    private JsonSyntaxError(String text, boolean isStrict, boolean quotes) {
+        this.quotes = quotes;
         this.text = text;
         this.isStrict = isStrict;
     }
@@ -60,10 +64,15 @@ final class JsonSyntaxError {
      * @param prefix the beginning of the position
      */
     static InvalidJsonException in(String text, boolean isStrict, String prefix, Throwable refusal) {
-        JsonSyntaxError error = new JsonSyntaxError(text, isStrict);
-        String reason = error.find();
-        String problem = reason == null ? "not JSON" : error.at >= text.length() ? reason : "not JSON: " + reason;
-        return new InvalidJsonException(prefix + TextPosition.of(text, error.at), problem, refusal);
+        JsonSyntaxError error = new JsonSyntaxError(text, isStrict, true);
+        String problem = error.problem();
+        String unquoted = new JsonSyntaxError(text, isStrict, false).problem();
+        return new InvalidJsonException(prefix + TextPosition.of(text, error.at), problem, unquoted, refusal);
+    }
+
+    private String problem() {
+        String reason = find();
+        return reason == null ? "not JSON" : at >= text.length() ? reason : "not JSON: " + reason;
     }
 
     /** Finds the error, and moves {@link #at} to it. */
@@ -104,7 +113,12 @@ final class JsonSyntaxError {
                 while (end < text.length() && isInWord(text.charAt(end))) {
                     end++;
                 }
-                yield end == at ? ForeignCharacter.problem(text.codePointAt(at)) : word(text.substring(at, end));
+                if (end > at) {
+                    yield word(text.substring(at, end));
+                }
+                yield quotes
+                        ? ForeignCharacter.problem(text.codePointAt(at))
+                        : ForeignCharacter.unquoted(text.codePointAt(at));
             }
         };
     }
@@ -208,7 +222,7 @@ final class JsonSyntaxError {
     }
 
     private @Nullable String word(String word) {
-        String shown = word.length() <= WORD_MAX ? word : word.substring(0, WORD_MAX) + "…";
+        String shown = !quotes ? "…" : word.length() <= WORD_MAX ? word : word.substring(0, WORD_MAX) + "…";
         if (next == Next.NAME || next == Next.FIRST_NAME) {
             return "names are written in quotes: \"" + shown + "\"";
         }
@@ -226,12 +240,12 @@ final class JsonSyntaxError {
             return null;
         }
         return switch (lowerCase) {
-            case "none", "nil", "undefined" -> shown + " is written null";
+            case "none", "nil", "undefined" -> word + " is written null";
             default -> {
                 boolean isNumber = DIGITS.matcher(word).matches()
                         && !NOT_FINITE.matcher(word).matches();
-                yield (isNumber ? shown + " is not a number of JSON; a text" : "a text") + " is written in quotes: \""
-                        + shown + "\"";
+                yield (isNumber && quotes ? shown + " is not a number of JSON; a text" : "a text")
+                        + " is written in quotes: \"" + shown + "\"";
             }
         };
     }

@@ -15,6 +15,7 @@ import com.google.protobuf.UnknownFieldSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads messages from JSON: what {@link MessageWriter} writes, and all spellings that protobuf's JSON mapping allows. */
@@ -22,6 +23,8 @@ final class MessageReader {
 
     static final String TOO_DEEP =
             "nests too deeply for protobuf, which reads 100 messages within one another, or 33 objects of free JSON";
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_@.][\\w.-]*+");
 
     private final JsonTypes types;
     private final JsonSource source;
@@ -129,10 +132,22 @@ final class MessageReader {
                     }
                     mergeField(field, member.getValue(), message);
                 } catch (UnfitJsonException e) {
-                    throw e.in(member.getKey());
+                    FieldDescriptor field = types.field(message.getDescriptorForType(), member.getKey());
+                    throw field == null
+                            ? inUnknown(e, member)
+                            : e.in(member.getKey()).of(field);
                 }
             }
         }
+    }
+
+    private static UnfitJsonException inUnknown(UnfitJsonException fault, Map.Entry<String, JsonElement> member) {
+        return isStray(member.getKey(), member.getValue()) ? fault.inStray(member.getKey()) : fault.in(member.getKey());
+    }
+
+    /** Returns whether a member may be a value or a part of one. YAML reads <code>{password:x}</code> as a name without a value. */
+    private static boolean isStray(String name, JsonElement value) {
+        return value.isJsonNull() || !NAME.matcher(name).matches();
     }
 
     /** Returns whether a member is only a place for anchors, with a name as in the files of Docker Compose or GitLab. */
@@ -162,8 +177,11 @@ final class MessageReader {
     private FieldDescriptor field(String name, JsonObject object, Descriptor type) {
         FieldDescriptor field = types.field(type, name);
         if (field == null) {
-            throw new UnfitJsonException(Misspelling.noField(type, name)
-                    + (source.definesAnchor(object, name) ? "; if it only holds anchors, name it x-" + name : ""));
+            String problem = Misspelling.noField(type, name)
+                    + (source.definesAnchor(object, name) ? "; if it only holds anchors, name it x-" + name : "");
+            throw isStray(name, object.get(name))
+                    ? UnfitJsonException.ofStrayName(problem, Misspelling.noSuchField(type, name))
+                    : new UnfitJsonException(problem);
         }
         if (!name.equals(field.getName()) && object.has(field.getName())) {
             throw givenTwice(field);
@@ -215,7 +233,7 @@ final class MessageReader {
                 entry.setField(value, element(value, member.getValue(), entry));
                 message.addRepeatedField(map, entry.buildPartial());
             } catch (UnfitJsonException e) {
-                throw e.in(member.getKey());
+                throw member.getValue().isJsonNull() ? e.inStray(member.getKey()) : e.in(member.getKey());
             }
         }
     }
@@ -316,7 +334,7 @@ final class MessageReader {
                 }
                 merge(member.getValue(), content);
             } catch (UnfitJsonException e) {
-                throw e.in(member.getKey());
+                throw inUnknown(e, member);
             }
         }
     }

@@ -16,10 +16,17 @@ public final class Misspelling {
 
     /** Returns the error for a field that a type lacks, with the field that was probably meant, or else the first ones. */
     public static String noField(Descriptor type, String name) {
-        return type.getFullName() + " has no field " + name + "; "
-                + advice(
-                        name,
-                        type.getFields().stream().map(FieldDescriptor::getName).toList());
+        return type.getFullName() + " has no field " + name + "; " + advice(name, type);
+    }
+
+    /** Returns the error of {@link #noField} without the name, which may be a secret. */
+    static String noSuchField(Descriptor type, String name) {
+        return type.getFullName() + " has no such field; " + advice(name, type);
+    }
+
+    private static String advice(String name, Descriptor type) {
+        return advice(
+                name, type.getFields().stream().map(FieldDescriptor::getName).toList());
     }
 
     /** Returns {@code did you mean NAME?} if one of the names is near, and otherwise {@code it has} with the first ones. */

@@ -11,6 +11,7 @@ import io.revtree.FieldPath;
 import io.revtree.FieldValue;
 import io.revtree.InvalidPathException;
 import io.revtree.TypeMismatchException;
+import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
 import java.util.ArrayDeque;
@@ -144,6 +145,16 @@ public final class NestedValue implements FieldValue {
         return type != null && type.getFullName().equals(name);
     }
 
+    /** Returns whether this place is at or below a field that is marked as secret. */
+    public boolean isSecret() {
+        for (NestedValue place = this; place != null; place = place.above()) {
+            if (place.field != null && types.secretFields().contains(place.field.getFullName())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether this is an entry of a map or a member of a Struct. */
     public boolean isEntry() {
         return owner instanceof MapEntries;
@@ -166,9 +177,17 @@ public final class NestedValue implements FieldValue {
      * Reads a value for this place.
      *
      * @return the value for {@link #replacedBy}; null for JSON's null in a field that cannot hold it
-     * @throws io.revtree.json.InvalidJsonException if the JSON does not fit
+     * @throws InvalidJsonException if the JSON does not fit
      */
     public @Nullable Object read(JsonSource json) {
+        try {
+            return readQuoting(json);
+        } catch (InvalidJsonException e) {
+            throw isSecret() ? e.unquoted() : e;
+        }
+    }
+
+    private @Nullable Object readQuoting(JsonSource json) {
         if (field != null) {
             return types.codec().readValue(json, field, position() >= 0 || isEntry());
         }

@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the type of the tree's root, which knows the children and the types for an Any
  * @param mergeKeys the keys of lists
+ * @param secretFields the full names of the fields that are marked as secret
  */
-public record ValueTypes(NodeType root, MergeKeys mergeKeys) {
+public record ValueTypes(NodeType root, MergeKeys mergeKeys, Set<String> secretFields) {
+
+    /** Creates the types of stored values, whose secrets are sealed and so are texts like others. */
+    public ValueTypes(NodeType root, MergeKeys mergeKeys) {
+        this(root, mergeKeys, Set.of());
+    }
 
     /** Lookup of the merge keys of a schema. */
     @FunctionalInterface
@@ -30,11 +36,11 @@ public record ValueTypes(NodeType root, MergeKeys mergeKeys) {
 
     /** Returns the types of a schema. */
     public static ValueTypes of(TreeSchema schema) {
-        return new ValueTypes(schema.root(), schema::mergeKey);
+        return new ValueTypes(schema.root(), schema::mergeKey, schema.secretFields());
     }
 
     JsonCodec codec() {
-        return root.codec();
+        return secretFields.isEmpty() ? root.codec() : root.codec().withSecrets(type -> secretFields);
     }
 
     /** Returns whether a field of a node holds children. */

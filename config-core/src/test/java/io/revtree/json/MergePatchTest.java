@@ -23,7 +23,7 @@ class MergePatchTest {
 
     private static String patched(String target, String patch) {
         Message message = CODEC.read(json(target), WellKnown.getDescriptor());
-        return CODEC.line(CODEC.patch(message, JsonPart.parse("the patch", json(patch), Map.of())));
+        return CODEC.line(CODEC.patch(message, JsonPart.parse("the patch", json(patch), Map.of(), () -> false)));
     }
 
     private static void assertPatched(String target, String patch, String result) {

@@ -40,7 +40,7 @@ class WriteTest {
     @Test
     void eachFormOfAPatchKeepsItsMeaning() {
         Device braga = Device.newBuilder().putLabels("site", "Braga").build();
-        JsonPart json = JsonPart.parse("the patch", "{\"labels\":{\"site\":\"Braga\"}}", Map.of());
+        JsonPart json = JsonPart.parse("the patch", "{\"labels\":{\"site\":\"Braga\"}}", Map.of(), () -> false);
 
         assertThat(labelsAfter(new Patch.Merge(json))).isEqualTo(Map.of("site", "Braga", "rack", "r1"));
         assertThat(labelsAfter(new Patch.Assigned(List.of("labels.site=Braga"))))

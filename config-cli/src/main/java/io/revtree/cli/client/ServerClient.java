@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServerClient implements TreeService, AutoCloseable {
 
     private final Answers answers = new Answers(new Schemas());
-    private final JsonCodec codec = JsonCodec.ofSchemas(this::schemaOf, Schema::root, Schema::anyTypes);
+    private final JsonCodec codec = JsonCodec.ofSchemas(this::schemaOf, Schema::root, Schema::anyTypes)
+            .withSecrets(type -> schemaOf(type).secretFields());
     private final Connection connection;
     private final Consumer<String> warnings;
     private final Queue<Closeable> open = new ConcurrentLinkedQueue<>();

@@ -1,5 +1,6 @@
 package io.revtree.cli.edit;
 
+import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
@@ -48,6 +49,12 @@ public final class EditCommand extends CommitCommand {
     private @Nullable String resumed;
 
     @Option(
+            names = "--unlock",
+            paramLabel = "KEY",
+            description = "The key that edit has printed for a FILE that may have a secret, and so is encrypted.")
+    private @Nullable String key;
+
+    @Option(
             names = "--format",
             paramLabel = "FORMAT",
             converter = Format.Converter.class,
@@ -63,6 +70,9 @@ public final class EditCommand extends CommitCommand {
     protected void run(Output out) {
         if ((path == null) == (resumed == null)) {
             throw usage("give either the PATH of a node or --resume");
+        }
+        if (key != null && resumed == null) {
+            throw usage("--unlock belongs to --resume");
         }
         Choices choices = new Choices(take.choices(), List.of(), null, true);
         try (EditedFile file = begin()) {
@@ -95,7 +105,14 @@ public final class EditCommand extends CommitCommand {
             Write nothing = new Write.Merge(tree.head().commit().id().toString());
             WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 0, null);
             Outcome unused = tree.head().write(nothing, dryRun.waiving(ignoresRules(), false));
-            return resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
+            EditedFile file =
+                    resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
+            Schema schema = tree.head().schema();
+            if (!schema.secretFields().isEmpty()) {
+                file.lockIf(new PlainSecrets(
+                        schema, tree.head().place(file.header().path()).type(), file.format()));
+            }
+            return file;
         }
     }
 
@@ -120,7 +137,7 @@ public final class EditCommand extends CommitCommand {
     }
 
     private EditedFile resume(String name, String chosen) {
-        EditedFile earlier = EditedFile.resume(name, format(), this::noteKept);
+        EditedFile earlier = EditedFile.resume(name, key, format(), this::noteKept);
         String branch = earlier.header().branch();
         if (!branch.equals(chosen)) {
             throw usage("the text in " + name + " is for another branch; add --branch " + Arguments.quoted(branch));
@@ -128,11 +145,16 @@ public final class EditCommand extends CommitCommand {
         return earlier;
     }
 
-    private void noteKept(String name) {
+    private void noteKept(EditedFile.Kept kept) {
+        String name = kept.name();
         String branch = namedBranch();
         String message = message();
-        note("your text is kept in " + name + "; continue with: "
+        String state = kept.key() != null
+                ? ", encrypted, since it may have a secret"
+                : kept.isExposed() ? ", and may have a plain secret" : "";
+        note("your text is kept in " + name + state + "; continue with: "
                 + nextCommand("edit --resume " + Arguments.quoted(name)
+                        + (kept.key() == null ? "" : " --unlock " + kept.key())
                         + (branch == null ? "" : " --branch " + Arguments.quoted(branch))
                         + (message == null ? "" : " -m " + Arguments.quoted(message))));
     }

@@ -12,8 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +24,25 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>JSON has no comments, and the editor can be a program such as jq. So the header of JSON waits in a second file while the editor is
  * open, unless it has a problem to show.
+ *
+ * <p>Only its owner can read the file. A text that stays and can have a plain secret is encrypted by a {@link TextLock}.
  */
 final class EditedFile implements AutoCloseable {
 
     private static final String HEADER_SPACE = "\n".repeat(EditHeader.LINES);
 
+    /**
+     * A file that stays.
+     *
+     * @param name its name
+     * @param key the key of its lock; null if its text is plain
+     * @param isExposed whether it can have a plain secret, because it could not be locked
+     */
+    record Kept(String name, @Nullable String key, boolean isExposed) {}
+
     private final Path file;
     private final Format format;
-    private final Consumer<String> kept;
+    private final Consumer<Kept> kept;
 
     /** Does what {@link #close} does when the process is ended from outside. The editor may still save its text, so it writes nothing. */
     private final Thread hook = new Thread(this::leave, "revtree-edited-file");
@@ -45,7 +58,13 @@ final class EditedFile implements AutoCloseable {
     /** True if the text is no longer needed. */
     private volatile boolean discarded;
 
-    private EditedFile(Path file, Format format, EditHeader header, Consumer<String> kept) {
+    /** Tells whether a text can have a plain secret. */
+    private volatile Predicate<String> hasPlainSecret = text -> false;
+
+    /** The lock that the file has or had; null if it never had one. */
+    private volatile @Nullable TextLock lock;
+
+    private EditedFile(Path file, Format format, EditHeader header, Consumer<Kept> kept) {
         this.file = file;
         this.format = format;
         this.header = header;
@@ -57,9 +76,9 @@ final class EditedFile implements AutoCloseable {
      * Creates a file for a text.
      *
      * @param folder where to put the file
-     * @param kept called with the name of the file if it stays
+     * @param kept called if the file stays
      */
-    static EditedFile create(Path folder, Format format, EditHeader header, String text, Consumer<String> kept) {
+    static EditedFile create(Path folder, Format format, EditHeader header, String text, Consumer<Kept> kept) {
         EditedFile created;
         try {
             created = new EditedFile(Files.createTempFile(folder, "revtree-", "." + format), format, header, kept);
@@ -76,8 +95,12 @@ final class EditedFile implements AutoCloseable {
         }
     }
 
-    /** Continues with a file that an earlier command left. */
-    static EditedFile resume(String name, Format format, Consumer<String> kept) {
+    /**
+     * Continues with a file that an earlier command left.
+     *
+     * @param key the key of its lock; null if the user has given none
+     */
+    static EditedFile resume(String name, @Nullable String key, Format format, Consumer<Kept> kept) {
         Path file = Path.of(name);
         EditHeader header = EditHeader.parse(read(file));
         if (header == null && Files.exists(headerFile(file))) {
@@ -87,7 +110,23 @@ final class EditedFile implements AutoCloseable {
             throw new CommandFault(name + " does not begin with the comment lines of revtree edit, which say where its"
                     + " text belongs; import can take a file without them");
         }
-        return new EditedFile(file, format, header, kept);
+        TextLock lock = key == null ? null : TextLock.of(key);
+        String text = EditHeader.remove(read(file));
+        if (TextLock.isLocked(text)) {
+            if (lock == null) {
+                throw new CommandFault(
+                        name + " is encrypted, since it may have a secret; add --unlock as edit has printed it");
+            }
+            String unused = lock.unlock(text, name);
+        }
+        EditedFile resumed = new EditedFile(file, format, header, kept);
+        resumed.lock = lock;
+        return resumed;
+    }
+
+    /** Lets the file be locked if it stays with a text that passes a test. */
+    void lockIf(Predicate<String> test) {
+        hasPlainSecret = test;
     }
 
     private static Path headerFile(Path file) {
@@ -116,6 +155,10 @@ final class EditedFile implements AutoCloseable {
      */
     @Nullable
     String edit(TextEditor editor) {
+        TextLock earlier = lock;
+        if (earlier != null && isLocked()) {
+            write(file, earlier.unlock(text(), file.toString()));
+        }
         String problem = problem();
         if (format == Format.JSON && problem == null) {
             write(headerFile(file), header.format());
@@ -234,12 +277,43 @@ final class EditedFile implements AutoCloseable {
                 // Both files stay, and a later command finds both.
             }
         }
+        if (isNeeded() && isExposed()) {
+            lock();
+        }
         leave();
+    }
+
+    private void lock() {
+        TextLock next = Objects.requireNonNullElseGet(lock, TextLock::generate);
+        lock = next;
+        try {
+            writeWithHeader(header, next.lock(content()));
+        } catch (CommandFault e) {
+            // The text stays as it is, and the user is told.
+        }
+    }
+
+    private boolean isLocked() {
+        try {
+            return TextLock.isLocked(text());
+        } catch (CommandFault e) {
+            return false;
+        }
+    }
+
+    /** Returns whether the file can have a plain secret. */
+    private boolean isExposed() {
+        try {
+            return !isLocked() && hasPlainSecret.test(text());
+        } catch (CommandFault e) {
+            return hasPlainSecret.test("");
+        }
     }
 
     private void leave() {
         if (isNeeded() || !delete(file)) {
-            kept.accept(file.toString());
+            TextLock used = lock;
+            kept.accept(new Kept(file.toString(), used != null && isLocked() ? used.key() : null, isExposed()));
         } else {
             boolean unused = delete(headerFile(file));
         }

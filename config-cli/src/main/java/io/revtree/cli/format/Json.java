@@ -87,6 +87,11 @@ public final class Json {
         }
     }
 
+    /** Parses a text that is meant for messages of a type. */
+    public JsonElement element(JsonSource text, Descriptor type) {
+        return codec.parse(text, type);
+    }
+
     /** Returns the field with a proto name or JSON name, or null if there is none. */
     public @Nullable FieldDescriptor field(Descriptor type, String name) {
         return codec.field(type, name);

@@ -28,7 +28,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
@@ -107,9 +106,11 @@ public abstract class CommitCommand extends ServiceCommand {
      */
     final String typed() {
         OptionSpec field = spec().findOption("--field");
-        String text = Stream.<ArgSpec>concat(spec().positionalParameters().stream(), Stream.ofNullable(field))
+        Stream<String> arguments = spec().positionalParameters().stream()
                 .flatMap(argument -> argument.originalStringValues().stream())
-                .map(value -> " " + Text.plain(value.startsWith("/") ? value : Assignment.withoutValue(value)))
+                .map(value -> value.startsWith("/") ? value : Assignment.withoutValue(value));
+        String text = Stream.concat(arguments, field == null ? Stream.empty() : field.originalStringValues().stream())
+                .map(value -> " " + Text.plain(value))
                 .collect(Collectors.joining("", spec().name(), ""));
         return text.codePointCount(0, text.length()) <= TYPED_MAX
                 ? text

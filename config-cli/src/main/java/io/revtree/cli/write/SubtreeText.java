@@ -79,7 +79,7 @@ public final class SubtreeText {
     }
 
     private List<Message> children(String path, Descriptor type, Json json) {
-        if (!(text.parse() instanceof JsonArray list)) {
+        if (!(json.element(text, type) instanceof JsonArray list)) {
             throw new CommandFault(
                     path + " is a container; give a list of all its children, or import one child at " + path + "/KEY");
         }

@@ -22,7 +22,11 @@ public final class JsonBody {
      * @param itemsMax the greatest lengths of its outermost lists, by their places
      */
     public static JsonPart read(Call call, String type, Map<String, Integer> itemsMax) {
-        return JsonPart.parse("the body", call.body(type), itemsMax);
+        return JsonPart.parse(
+                "the body",
+                call.body(type),
+                itemsMax,
+                () -> !call.head().schema().secretFields().isEmpty());
     }
 
     /** Returns a body that is one value of the tree, as JSON or as YAML. */

@@ -3,7 +3,10 @@ package io.revtree.service.request;
 import com.google.protobuf.Message;
 import java.util.List;
 
-/** One change in a commit. Its messages have the types that the schema of the branch gives its path. */
+/**
+ * One change in a commit. Its messages have the types that the schema of the branch gives its path. Their secrets are not sealed yet, so
+ * {@code toString} shows no values.
+ */
 public sealed interface Edit {
 
     /** Returns the path of the node or the container that is changed. */
@@ -16,7 +19,12 @@ public sealed interface Edit {
      * @param value the new content
      * @param isWhole whether everything below the node is replaced too
      */
-    record Put(String path, Message value, boolean isWhole) implements Edit {}
+    record Put(String path, Message value, boolean isWhole) implements Edit {
+        @Override
+        public String toString() {
+            return "put " + path;
+        }
+    }
 
     /**
      * The replacement of all children in a container, each with everything below it.
@@ -24,7 +32,12 @@ public sealed interface Edit {
      * @param path the container
      * @param children the new children; none to empty it
      */
-    record PutChildren(String path, List<Message> children) implements Edit {}
+    record PutChildren(String path, List<Message> children) implements Edit {
+        @Override
+        public String toString() {
+            return "put children of " + path;
+        }
+    }
 
     /**
      * A new child in a container.
@@ -33,7 +46,12 @@ public sealed interface Edit {
      * @param value the child with everything below it
      * @param needsKey whether the empty text is refused as its key
      */
-    record Add(String path, Message value, boolean needsKey) implements Edit {}
+    record Add(String path, Message value, boolean needsKey) implements Edit {
+        @Override
+        public String toString() {
+            return "add to " + path;
+        }
+    }
 
     /**
      * The removal of a node with everything below it.
@@ -56,5 +74,10 @@ public sealed interface Edit {
      * @param path the node
      * @param patch the new values
      */
-    record Update(String path, Patch patch) implements Edit {}
+    record Update(String path, Patch patch) implements Edit {
+        @Override
+        public String toString() {
+            return "update " + path;
+        }
+    }
 }

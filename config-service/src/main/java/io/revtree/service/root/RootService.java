@@ -44,7 +44,8 @@ public final class RootService implements TreeService {
         this(
                 root,
                 isStrict ? CommitOptions.standard().strict() : CommitOptions.standard(),
-                JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes));
+                JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes)
+                        .withSecrets(type -> root.schemaOf(type).secretFields()));
     }
 
     private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec) {

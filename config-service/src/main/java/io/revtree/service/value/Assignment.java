@@ -25,6 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Assignment(String written, FieldPath path, String value) {
 
+    /** The error for an argument in which the field cannot be told from the value. */
+    private static final String UNQUOTED = "an argument does not have the form FIELD=VALUE, as in vlan=7 or"
+            + " routes[name=web].cluster=a; it is not shown, since it may be a secret";
+
+    /** A field path without the characters that suggest a value which has run into it, as in {@code password:x}. */
+    private static final Pattern PLAIN_PATH = Pattern.compile("(?:[\\w.@-]++|\\[[^\\]]*+])++");
+
     private static final Pattern FREE_JSON =
             Pattern.compile("(?s)[\\[{\"].*|true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?");
 
@@ -37,6 +44,14 @@ public record Assignment(String written, FieldPath path, String value) {
      * @throws RequestException if it does not have the form, or its path is malformed
      */
     public static Assignment parse(String argument, Descriptor type, JsonCodec codec) {
+        try {
+            return split(argument, type, codec);
+        } catch (RequestException e) {
+            throw codec.hasSecrets(type) ? new RequestException(e.reason(), UNQUOTED) : e;
+        }
+    }
+
+    private static Assignment split(String argument, Descriptor type, JsonCodec codec) {
         int end = argument.indexOf('=');
         if (end < 1) {
             throw notAnAssignment(argument);
@@ -59,10 +74,50 @@ public record Assignment(String written, FieldPath path, String value) {
     /** Returns an argument without its value, which may be a secret. */
     public static String withoutValue(String argument) {
         try {
-            return argument.substring(0, FieldPath.endIn(argument));
+            int end = FieldPath.endIn(argument);
+            if (end < argument.length()) {
+                return argument.substring(0, end);
+            }
         } catch (InvalidPathException e) {
-            return argument.split("=", 2)[0];
+            // The key of a map can have any character.
         }
+        return argument.split("=", 2)[0];
+    }
+
+    /**
+     * Returns the refusal of a path that leads nowhere. It does not quote the path if that may be a secret: {@code password= c2VjcmV0IQ==}
+     * has the form of two assignments.
+     */
+    RequestException refusal(RequestException quoting, NestedValue node) {
+        boolean isStray = value.isEmpty()
+                || value.equals("=")
+                || !PLAIN_PATH.matcher(written).matches();
+        return isStray && hasSecrets(node)
+                ? new RequestException(
+                        quoting.reason(),
+                        "an argument does not name a field of "
+                                + Objects.requireNonNull(node.messageType()).getFullName()
+                                + " before its =; it is not shown, since it may be a secret")
+                : quoting;
+    }
+
+    private static boolean hasSecrets(NestedValue place) {
+        Descriptor type = place.messageType();
+        return place.codec()
+                .hasSecrets(type == null ? Objects.requireNonNull(place.field()).getContainingType() : type);
+    }
+
+    /** Returns the value for a remedy, or a placeholder if it can be or hold a secret. */
+    private String shown(NestedValue place) {
+        FieldDescriptor field = place.field();
+        boolean hasParts = field == null || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+        return place.isSecret() || (hasParts && hasSecrets(place)) ? "…" : value;
+    }
+
+    /** Returns the field without the value, which may be a secret. */
+    @Override
+    public String toString() {
+        return written + "=…";
     }
 
     private static RequestException notAnAssignment(String argument) {
@@ -111,7 +166,7 @@ public record Assignment(String written, FieldPath path, String value) {
     /** Returns whether the value is written as JSON, and refuses one that would be misread. */
     private boolean isJson(NestedValue place) {
         if (place.isWholeList()) {
-            refuseSingleElement(Objects.requireNonNull(place.field()));
+            refuseSingleElement(Objects.requireNonNull(place.field()), shown(place));
             return true;
         }
         Descriptor type = place.messageType();
@@ -125,11 +180,11 @@ public record Assignment(String written, FieldPath path, String value) {
         return isNull() || FREE_JSON.matcher(value).matches();
     }
 
-    private void refuseSingleElement(FieldDescriptor list) {
+    private void refuseSingleElement(FieldDescriptor list, String shown) {
         if (!list.isMapField() && !value.startsWith("[")) {
             boolean isText = list.getJavaType() == FieldDescriptor.JavaType.STRING
                     || !FREE_JSON.matcher(value).matches();
-            String element = isText ? new JsonPrimitive(value).toString() : value;
+            String element = isText ? new JsonPrimitive(shown).toString() : shown;
             throw RequestException.unfit(
                     written + " is a list; write " + Arguments.quoted(written + "=[" + element + "]")
                             + " for all of it; [+] appends an element, and [*] finds one");
@@ -139,6 +194,11 @@ public record Assignment(String written, FieldPath path, String value) {
     private void refuseVersion(NestedValue place) {
         NestedValue above = place.above();
         if (above != null && above.isFree() && LAST_ZERO.matcher(value).matches()) {
+            if (place.isSecret()) {
+                throw RequestException.unfit(
+                        written
+                                + ": the value can be a number or a version; write the number without its last zeros, or the text in quotes");
+            }
             throw RequestException.unfit(written + ": " + value + " can be a number or a version; write "
                     + new BigDecimal(value).stripTrailingZeros().toPlainString() + " for the number, or "
                     + Arguments.quoted(written + "=\"" + value + "\"") + " for the text");
@@ -162,7 +222,7 @@ public record Assignment(String written, FieldPath path, String value) {
             if (leadsInto(map, inEntry) && !(place.isFree() && value.startsWith("{"))) {
                 throw RequestException.unfit(written + ": all that follows " + above
                         + " is one key; to go on into an entry, write "
-                        + Arguments.quoted(above + inEntry + "=" + value));
+                        + Arguments.quoted(above + inEntry + "=" + shown(place)));
             }
         }
     }

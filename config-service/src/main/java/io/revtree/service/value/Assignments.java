@@ -48,10 +48,13 @@ public final class Assignments {
         for (String argument : arguments) {
             NestedValue whole = NodeValues.of(schema, this.node);
             Assignment assignment = Assignment.parse(argument, node.getDescriptorForType(), whole.codec());
-            if (!hasChildren) {
-                NestedValue unused = NodeValues.checked(() -> whole.refusingChildren(assignment.path()));
+            NestedValue place;
+            try {
+                place = NodeValues.checked(
+                        () -> placeOf(assignment, hasChildren ? whole : whole.refusingChildren(assignment.path())));
+            } catch (RequestException e) {
+                throw assignment.refusal(e, whole);
             }
-            NestedValue place = NodeValues.checked(() -> placeOf(assignment, whole));
             assign(assignment, place);
         }
         removals.sort(Comparator.comparing(Assignments::positions, Arrays::compare));

@@ -55,7 +55,9 @@ final class YamlAnchors {
         Node node = nodes.get(alias.getAlias());
         if (node == null) {
             throw YamlEvents.refused(
-                    alias, "no anchor &" + alias.getAlias() + " ends before this alias; an alias repeats a value");
+                    alias,
+                    "no anchor &" + alias.getAlias() + " ends before this alias; an alias repeats a value",
+                    "no anchor ends before this alias; put a text that begins with * into quotes");
         }
         YamlEvents.checkDepth(depth + node.depth, alias);
         values += node.values;

@@ -215,7 +215,8 @@ final class YamlDocument {
             }
             isMerge = YamlTag.isMergeKey(event);
             if (!isMerge && members.has(name)) {
-                throw YamlEvents.refused(event, "\"" + name + "\" stands twice in one mapping");
+                throw YamlEvents.refused(
+                        event, "\"" + name + "\" stands twice in one mapping", "this name stands twice in one mapping");
             }
             if (isText(json) && new YamlScalar(name).isAmbiguous()) {
                 noteQuoted(members, name);
@@ -251,10 +252,9 @@ final class YamlDocument {
         JsonElement end() {
             disputed.forEach((member, event) -> {
                 if (!members.has(member)) {
-                    throw YamlEvents.refused(
-                            event,
-                            "\"" + member + "\" comes from two <<, and readers of YAML disagree on which one counts;"
-                                    + " write one, as in <<: [*a, *b], where the first counts");
+                    String problem = " comes from two <<, and readers of YAML disagree on which one counts;"
+                            + " write one, as in <<: [*a, *b], where the first counts";
+                    throw YamlEvents.refused(event, "\"" + member + "\"" + problem, "a member" + problem);
                 }
             });
             merged.forEach((member, mapping) -> {

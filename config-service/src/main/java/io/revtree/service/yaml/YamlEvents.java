@@ -4,6 +4,7 @@ import io.revtree.json.ForeignCharacter;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.TextPosition;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -31,6 +32,16 @@ final class YamlEvents {
     private static final int BUFFER_MIN = 1024;
 
     private static final char NO_BREAK_SPACE = '\u00a0';
+
+    /** The beginnings of the parser's problems that name only tokens of the syntax. */
+    private static final List<String> WITHOUT_TEXT = List.of(
+            "expected ',' or",
+            "expected the node content",
+            "could not find expected ':'",
+            "found unexpected end of stream");
+
+    private static final String UNREADABLE =
+            "it cannot be read here; put a text with special characters into single quotes";
 
     private final String text;
     private final StreamReader reader;
@@ -68,6 +79,11 @@ final class YamlEvents {
         return new InvalidJsonException(position(event), problem);
     }
 
+    /** Returns the exception for a problem at an event that quotes the text, with the same problem in words that do not. */
+    static InvalidJsonException refused(Event event, String problem, String unquoted) {
+        return new InvalidJsonException(position(event), problem, unquoted);
+    }
+
     /** Refuses an event at which lists and mappings nest too deeply. */
     static void checkDepth(int depth, Event event) {
         if (depth > DEPTH_MAX) {
@@ -98,17 +114,20 @@ final class YamlEvents {
             int space = noBreakSpace(mark.map(Mark::getLine).orElse(0));
             throw new InvalidJsonException(
                     (space < 0 ? position(mark) : TextPosition.of(text, space)).toString(),
-                    "not YAML: " + (space < 0 ? plain(e.getProblem()) : ForeignCharacter.problem(NO_BREAK_SPACE)),
+                    "not YAML: " + (space < 0 ? plain(e.getProblem(), true) : ForeignCharacter.problem(NO_BREAK_SPACE)),
+                    "not YAML: "
+                            + (space < 0 ? plain(e.getProblem(), false) : ForeignCharacter.problem(NO_BREAK_SPACE)),
                     e);
         } catch (ReaderException e) {
             throw new InvalidJsonException(
                     TextPosition.of(text, text.indexOf(e.getCodePoint())).toString(),
                     "not YAML: " + ForeignCharacter.problem(e.getCodePoint()),
+                    "not YAML: " + ForeignCharacter.unquoted(e.getCodePoint()),
                     e);
         } catch (NumberFormatException e) {
             // The parser takes the digits of an escape for an int.
-            throw new InvalidJsonException(
-                    position(reader.getMark()).toString(), "not YAML: no character has the number of this escape", e);
+            String problem = "not YAML: no character has the number of this escape";
+            throw new InvalidJsonException(position(reader.getMark()).toString(), problem, problem, e);
         }
     }
 
@@ -125,8 +144,12 @@ final class YamlEvents {
         return found >= 0 && text.substring(start, found).lines().count() <= 2 ? found : -1;
     }
 
-    /** Says in plain words what the parser means by its most frequent problems. */
-    private static String plain(@Nullable String problem) {
+    /**
+     * Says in plain words what the parser means by its most frequent problems.
+     *
+     * @param quotes whether the words may have parts of the text
+     */
+    private static String plain(@Nullable String problem, boolean quotes) {
         if (problem == null) {
             return "it cannot be read";
         }
@@ -134,13 +157,15 @@ final class YamlEvents {
             return "a tab cannot indent a line; use spaces";
         }
         if (problem.startsWith("found unknown escape")) {
-            return problem + "; write two backslashes, or put the text into single quotes";
+            return (quotes ? problem : "found an unknown escape")
+                    + "; write two backslashes, or put the text into single quotes";
         }
         if (problem.startsWith("expected <block end>")) {
             return "the indentation does not fit the lines above";
         }
-        return problem.startsWith("mapping values are not allowed")
-                ? "no value can begin here; put a text that has a colon and a space into quotes"
-                : problem;
+        if (problem.startsWith("mapping values are not allowed")) {
+            return "no value can begin here; put a text that has a colon and a space into quotes";
+        }
+        return quotes || WITHOUT_TEXT.stream().anyMatch(problem::startsWith) ? problem : UNREADABLE;
     }
 }
