@@ -248,7 +248,8 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     private List<LeafOrigin> leafBlame(String path, FieldPath field, boolean isFirstParent) {
-        ValueTypes types = new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey);
+        ValueTypes types =
+                new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey, schema().secretFields());
         return new Blame(upToDate(), index, absolute(path), isFirstParent).ofLeaves(commit, tree, types, field);
     }
 

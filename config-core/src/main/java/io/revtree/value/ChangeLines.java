@@ -12,8 +12,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Prints changes as lines: {@code +} for an added node, {@code -} for a removed one, {@code ~} for a changed leaf. */
+/**
+ * Prints changes as lines: {@code +} for an added node, {@code -} for a removed one, {@code ~} for a changed leaf. The change of a secret
+ * is told in words, and a sealed text within a greater value is short.
+ */
 public final class ChangeLines {
+
+    private static final String UNSET = "unset";
 
     private final JsonCodec json;
     private final FieldValues values;
@@ -96,22 +101,50 @@ public final class ChangeLines {
             return "moved from position "
                     + Objects.requireNonNull(leaf.before()).position() + " to " + subject.position();
         }
+        String before = Objects.toString(leaf.before(), UNSET);
+        String after = Objects.toString(leaf.after(), UNSET);
+        // The value that the marking of a field replaces is plain, and as secret as the sealed one.
+        if (isSealed(isEmpty(after) ? before : after)
+                || (subject instanceof NestedValue value && value.isSecretText())) {
+            return ofSecret(before, after);
+        }
         if (leaf.kind() != LeafChange.Kind.CHANGED && subject.position() >= 0) {
             return leaf.kind() == LeafChange.Kind.ADDED
-                    ? highlighter.added("inserted " + subject)
-                    : highlighter.removed("removed " + subject);
+                    ? highlighter.added("inserted " + ShortSecrets.in(after))
+                    : highlighter.removed("removed " + ShortSecrets.in(before));
         }
-        return highlighter.removed(Objects.toString(leaf.before(), "unset")) + " -> "
-                + highlighter.added(Objects.toString(leaf.after(), "unset"));
+        return ofValues(before, after);
+    }
+
+    /** Describes the change of a secret between two values in JSON, and shows neither. */
+    private String ofSecret(String before, String after) {
+        if (isEmpty(after)) {
+            return highlighter.removed("secret removed");
+        }
+        return highlighter.added(
+                isEmpty(before) ? "secret set" : isSealed(before) ? "secret changed" : "secret sealed");
+    }
+
+    private String ofValues(String before, String after) {
+        return highlighter.removed(ShortSecrets.in(before)) + " -> " + highlighter.added(ShortSecrets.in(after));
+    }
+
+    private static boolean isEmpty(String json) {
+        return json.equals(UNSET) || json.equals("\"\"");
+    }
+
+    private static boolean isSealed(String json) {
+        return json.startsWith("\"") && ShortSecrets.isSealed(json.substring(1));
     }
 
     private void printField(ConfigChange change, String shown, String field) {
+        String before = values.value(change.before(), field);
+        String after = values.value(change.after(), field);
         out.accept(highlighter.place("~ " + change.path() + shown) + ": "
-                + highlighter.removed(values.value(change.before(), field)) + " -> "
-                + highlighter.added(values.value(change.after(), field)));
+                + (isSealed(isEmpty(after) ? before : after) ? ofSecret(before, after) : ofValues(before, after)));
     }
 
     private String line(@Nullable Message message) {
-        return message == null ? "" : json.line(message);
+        return message == null ? "" : ShortSecrets.in(json.line(message));
     }
 }

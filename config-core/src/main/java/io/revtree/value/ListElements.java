@@ -98,6 +98,9 @@ final class ListElements extends Parts {
 
     private NestedValue matching(FieldPath.Match match) {
         FieldPath field = FieldPath.parse(match.field());
+        if (!whole.types.secretFields().isEmpty() && !match.field().equals(mergeKey)) {
+            refusePlainSecret(field, match.value());
+        }
         List<NestedValue> found = new ArrayList<>();
         InvalidPathException unknown = null;
         boolean isKnown = false;
@@ -124,6 +127,27 @@ final class ListElements extends Parts {
                         : "has " + found.size() + " elements" + wanted + "; name one by its position, such as ["
                                 + found.get(0).position() + "] or ["
                                 + found.get(1).position() + "]");
+    }
+
+    /** Refuses a selector with the plain value of a secret. It would match no sealed text, and that error repeats the value. */
+    private void refusePlainSecret(FieldPath field, String wanted) {
+        if (wanted.isEmpty() || ShortSecrets.isSealed(wanted)) {
+            return;
+        }
+        NestedValue absent = new NestedValue(this, items.size(), list, null);
+        if (isSecret(absent, field) || all().stream().anyMatch(element -> isSecret(element, field))) {
+            throw whole.refusal(
+                    field + " is a secret, whose plain value selects no element; name the element by another"
+                            + " field or by its position");
+        }
+    }
+
+    private static boolean isSecret(NestedValue element, FieldPath field) {
+        try {
+            return element.at(field).isSecretText();
+        } catch (InvalidPathException e) {
+            return false; // this element has no such field
+        }
     }
 
     @Override

@@ -155,6 +155,24 @@ public final class NestedValue implements FieldValue {
         return false;
     }
 
+    /** Returns whether this place is sealed: a text at or below a mark, or a list of texts. */
+    public boolean isSecretText() {
+        return isSecret() && isText();
+    }
+
+    /** Returns whether this place has a string or bytes, also in a wrapper or in free JSON, or a list of them. */
+    public boolean isText() {
+        if (isOfType(Parts.VALUE)) {
+            return !(value instanceof Message free)
+                    || free.hasField(free.getDescriptorForType().findFieldByName("string_value"));
+        }
+        return isOfType("google.protobuf.StringValue")
+                || isOfType("google.protobuf.BytesValue")
+                || (field != null
+                        && (field.getJavaType() == FieldDescriptor.JavaType.STRING
+                                || field.getJavaType() == FieldDescriptor.JavaType.BYTE_STRING));
+    }
+
     /** Returns whether this is an entry of a map or a member of a Struct. */
     public boolean isEntry() {
         return owner instanceof MapEntries;

@@ -5,6 +5,7 @@ import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.FieldPath;
 import io.revtree.cli.terminal.Output;
+import io.revtree.value.ShortSecrets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class ConflictLines {
                         .map(this::node)
                         .toList()
                 : values.stream()
-                        .map(value -> value != null ? value.json() : isRun ? "[]" : "unset")
+                        .map(value -> value != null ? ShortSecrets.in(value.json()) : isRun ? "[]" : "unset")
                         .toList();
         List<String> sides = new ArrayList<>();
         for (int side = 0; side < SIDES.size(); side++) {
@@ -88,13 +89,13 @@ public final class ConflictLines {
     }
 
     private String node(@Nullable Message node) {
-        return node == null ? "absent" : json.line(node);
+        return node == null ? "absent" : ShortSecrets.in(json.line(node));
     }
 
     /** Returns a remark with the length of a run that is cut, and with the steps in which a side's place differs. */
     private static String note(ConflictValue value, FieldPath field) {
         List<String> notes = new ArrayList<>();
-        if (value.count() > 1 && value.json().length() > VALUE_CHARS_MAX) {
+        if (value.count() > 1 && ShortSecrets.in(value.json()).length() > VALUE_CHARS_MAX) {
             notes.add(value.count() + " elements");
         }
         List<FieldPath.Step> own = FieldPath.parse(value.field()).steps();

@@ -5,6 +5,7 @@ import io.revtree.Violation;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.value.SourceLocation;
+import io.revtree.value.ShortSecrets;
 import org.jspecify.annotations.Nullable;
 
 /** Printer of violations, one on each line: {@code ! network.yaml:12:9: /devices/olt-01 vlan = 5000: too high (vlan-range)}. */
@@ -31,6 +32,9 @@ public final class ViolationLines {
 
     /** Prints a violation, behind the location of its value unless that is null. */
     public void print(Violation violation, @Nullable SourceLocation location) {
-        out.line(out.style().conflict("! " + Text.plain((location == null ? "" : location + ": ") + violation)));
+        out.line(out.style()
+                .conflict("! "
+                        + Text.plain(
+                                (location == null ? "" : location + ": ") + ShortSecrets.in(violation.toString()))));
     }
 }

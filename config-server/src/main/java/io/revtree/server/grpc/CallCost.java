@@ -52,7 +52,8 @@ record CallCost(Exchange exchange, long workBytesMax) {
         TreeState head = exchange.head(branch);
         long cost = MessageCost.atMost(bytes.length - offset);
         if (cost > EditedNodes.ROUGH_BYTES_MAX) {
-            cost = MessageCost.of(bytes, offset, CommitRequest.getDescriptor(), new SchemaTypes(head.schema())::named);
+            SchemaTypes types = new SchemaTypes(head.schema());
+            cost = MessageCost.of(bytes, offset, CommitRequest.getDescriptor(), types::named, types::isSecret);
         }
         if (cost > workBytesMax) {
             return cost;

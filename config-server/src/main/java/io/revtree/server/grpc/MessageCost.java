@@ -9,6 +9,7 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ public final class MessageCost {
     private static final int PER_VALUE = 100;
     private static final int PER_UNKNOWN_FIELD = 600;
     private static final int PER_MESSAGE = 600;
+
+    /** Sealing adds about 110 bytes to a secret. */
+    private static final int PER_SECRET = 110 * PER_BYTE;
 
     /** A generated message has room for each field of its type, and a dynamic one for each oneof. */
     private static final int PER_DECLARED_FIELD = 6;
@@ -44,9 +48,11 @@ public final class MessageCost {
 
     private final byte[] bytes;
     private final Types types;
+    private final Predicate<FieldDescriptor> isSecret;
     private long cost;
 
-    private MessageCost(byte[] bytes, Types types) {
+    private MessageCost(byte[] bytes, Types types, Predicate<FieldDescriptor> isSecret) {
+        this.isSecret = isSecret;
         this.bytes = bytes;
         this.types = types;
     }
@@ -62,7 +68,12 @@ public final class MessageCost {
      * @param offset where the message begins, which ends with the bytes
      */
     public static long of(byte[] bytes, int offset, Descriptor type, Types types) {
-        MessageCost scan = new MessageCost(bytes, types);
+        return of(bytes, offset, type, types, field -> false);
+    }
+
+    /** Returns the estimate for a message that has fields which are marked as secrets. */
+    static long of(byte[] bytes, int offset, Descriptor type, Types types, Predicate<FieldDescriptor> isSecret) {
+        MessageCost scan = new MessageCost(bytes, types, isSecret);
         scan.message(offset, bytes.length - offset, type, 0);
         return scan.cost + (long) (bytes.length - offset) * PER_BYTE;
     }
@@ -113,6 +124,10 @@ public final class MessageCost {
                     cost += atMost(bytes.length - start); // a parser can begin before it notices
                 }
                 in.skipRawBytes(length);
+                if (isSecret.test(field)) { // a message can have a secret in every three bytes
+                    cost += (long) PER_SECRET
+                            * (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE ? length / 3 : 1);
+                }
                 if (any != null) {
                     any.set(field, start, length);
                 } else if (field.isPackable()) {

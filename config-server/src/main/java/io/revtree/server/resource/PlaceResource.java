@@ -6,12 +6,14 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
+import io.revtree.Schema;
 import io.revtree.options.Access;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.Reply;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.NodeValues;
+import io.revtree.value.NestedValue;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -37,7 +39,9 @@ final class PlaceResource {
         List<ChildSummary> children = state.children(path.toString());
         FieldAnnotations annotations = new FieldAnnotations(state.schema());
         Declaration declared = Declaration.of(state.schema().root(), annotations, path);
-        FieldDescriptor inner = within == null ? null : fieldAt(state, path, NodeValues.path(within));
+        NestedValue place = within == null ? null : valueAt(state, path, NodeValues.path(within));
+        FieldDescriptor inner = place == null ? null : place.field();
+        Schema schema = state.schema();
         boolean hasReferences = !state.schema().references().isEmpty();
         Map<String, String> containers = hasReferences ? state.referredContainers(path.toString()) : Map.of();
         return Reply.json(out -> {
@@ -55,15 +59,19 @@ final class PlaceResource {
             if (state.schema().hasRules()) {
                 out.name("rules").value(true);
             }
+            if (!schema.secretFields().isEmpty()) {
+                out.name("secrets").value(true);
+            }
             if (hasReferences) {
                 out.name("references").value(true);
             }
-            if (inner != null) {
+            if (place != null && inner != null) {
                 field(
                         out.name("field"),
                         inner,
                         false,
                         annotations.access(inner),
+                        Secrecy.of(inner, place.isSecret(), schema),
                         referred(inner, containers, declared.type()));
             }
             out.name("fields").beginArray();
@@ -74,6 +82,7 @@ final class PlaceResource {
                             field,
                             declared.key().contains(field.getName()),
                             annotations.access(field),
+                            Secrecy.of(field, schema.isSecret(field), schema),
                             referred(field, containers, declared.type()));
                 }
             }
@@ -95,10 +104,9 @@ final class PlaceResource {
         });
     }
 
-    /** Returns the field that has the value or element at a field path. Only the stored node tells the type in an Any. */
-    private static @Nullable FieldDescriptor fieldAt(TreeState state, ConfigPath node, FieldPath field) {
-        return NodeValues.own(NodeValues.of(state.schema(), state.get(node.toString(), 0)), field)
-                .field();
+    /** Returns the value or element at a field path. Only the stored node tells the type in an Any. */
+    private static NestedValue valueAt(TreeState state, ConfigPath node, FieldPath field) {
+        return NodeValues.own(NodeValues.of(state.schema(), state.get(node.toString(), 0)), field);
     }
 
     /**
@@ -183,7 +191,8 @@ final class PlaceResource {
         out.endArray();
     }
 
-    private static void field(JsonWriter out, FieldDescriptor field, boolean isKey, Access access, Set<String> referred)
+    private static void field(
+            JsonWriter out, FieldDescriptor field, boolean isKey, Access access, Secrecy secrecy, Set<String> referred)
             throws IOException {
         out.beginObject();
         out.name("name").value(field.getName());
@@ -198,6 +207,9 @@ final class PlaceResource {
         }
         if (access != Access.CONFIG) {
             out.name("access").value(access.name());
+        }
+        if (secrecy != Secrecy.NONE) {
+            out.name(secrecy == Secrecy.SECRET ? "secret" : "has_secrets").value(true);
         }
         if (field.getRealContainingOneof() != null) {
             out.name("oneof").value(field.getRealContainingOneof().getName());

@@ -9,6 +9,7 @@ import io.revtree.Schema;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class SchemaTypes {
     private final Set<FileDescriptor> files = new HashSet<>();
     private final Set<String> freeFormFields = new HashSet<>();
     private final boolean hasFreeFormRoot;
+    private final Set<String> secretFields;
 
     public SchemaTypes(Schema schema) {
         hasFreeFormRoot = FREE_FORMS.contains(schema.root().getFullName());
@@ -32,6 +34,12 @@ public final class SchemaTypes {
         add(Struct.getDescriptor().getFile());
         add(FieldMask.getDescriptor().getFile());
         addFields(schema.root(), new HashSet<>());
+        secretFields = schema.secretFields();
+        // Sealing adds about 110 bytes to a value, whose copies then cost as much as a value of free JSON.
+        types.values().stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(this::isSecret)
+                .forEach(field -> freeFormFields.addAll(List.of(field.getName(), field.getJsonName())));
     }
 
     private void add(FileDescriptor file) {
@@ -69,6 +77,11 @@ public final class SchemaTypes {
     /** Returns the type that an Any of a full name holds; null if there is none. */
     public @Nullable Descriptor named(String fullName) {
         return types.get(fullName);
+    }
+
+    /** Returns whether a field is marked as a secret. */
+    public boolean isSecret(FieldDescriptor field) {
+        return secretFields.contains(field.getFullName());
     }
 
     /** Returns whether the content of an Any with a type URL stays bytes. */

@@ -9,6 +9,8 @@ import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.service.TextMatches;
 import io.revtree.service.request.TextSearch;
+import io.revtree.value.NestedValue;
+import io.revtree.value.ShortSecrets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -91,13 +93,16 @@ final class TextFinder {
         return steps.get(steps.size() - 1) instanceof FieldPath.Key entry && has(entry.key());
     }
 
-    /** Returns a value as people read it: its JSON, without the quotes of a text. */
+    /** Returns a value as people read it: its JSON, without the quotes of a text. A secret is empty, so that no search finds it. */
     private static String text(FieldValue value) {
+        if (value instanceof NestedValue nested && nested.isSecretText()) {
+            return "";
+        }
         if (value.value() instanceof String text) {
             return text;
         }
         String json = value.json();
-        return json.startsWith("\"") ? JsonParser.parseString(json).getAsString() : json;
+        return json.startsWith("\"") ? JsonParser.parseString(json).getAsString() : ShortSecrets.in(json);
     }
 
     private boolean has(String text) {

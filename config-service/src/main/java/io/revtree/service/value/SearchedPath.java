@@ -8,6 +8,7 @@ import com.google.protobuf.Struct;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
+import io.revtree.SecretException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.Misspelling;
 import io.revtree.service.request.RequestException;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * The check of a searched field and value against the schema, so that a mistake does not pass for "no such node". It walks an empty node.
- * Behind an Any, the rest of the path must fit one of the schema's types.
+ * Behind an Any, the rest of the path must fit one of the schema's types. A comparison with a secret is refused, in whichever type.
  */
 final class SearchedPath {
 
@@ -32,10 +33,22 @@ final class SearchedPath {
     private final List<FieldPath.Step> steps;
     private final Schema schema;
 
-    /** The outcomes of the walks behind an Any, by their first steps. Without them, the time would be exponential in the number of Any. */
-    private final Map<Integer, Supplier<NestedValue>> behindAny = new HashMap<>();
+    /** False if the search only asks whether the place is set. */
+    private final boolean comparesValue;
 
-    private SearchedPath(Assignment wanted, Schema schema) {
+    /** The outcomes of the walks behind an Any, by their first steps. Without them, the time would be exponential in the number of Any. */
+    private final Map<Start, Supplier<NestedValue>> behindAny = new HashMap<>();
+
+    /**
+     * The beginning of a walk.
+     *
+     * @param step the position of its first step
+     * @param isMarked whether the way there has a field that is marked as a secret
+     */
+    private record Start(int step, boolean isMarked) {}
+
+    private SearchedPath(Assignment wanted, Schema schema, boolean comparesValue) {
+        this.comparesValue = comparesValue;
         this.wanted = wanted;
         this.steps = wanted.path().steps();
         this.schema = schema;
@@ -45,6 +58,7 @@ final class SearchedPath {
      * Returns an unset place with the type of the searched value.
      *
      * @throws RequestException if the type has no such place, or the value does not fit there
+     * @throws SecretException if the search compares a secret
      */
     static NestedValue declared(Assignment wanted, NestedValue emptyNode, Schema schema) {
         if (wanted.path().steps().contains(new FieldPath.Append())) {
@@ -53,29 +67,35 @@ final class SearchedPath {
         if (!wanted.path().steps().stream().allMatch(FieldPath.Name.class::isInstance)) {
             NestedValue unused = NodeValues.checked(() -> emptyNode.refusingChildren(wanted.path()));
         }
-        return new SearchedPath(wanted, schema).walk(emptyNode, 0);
+        return new SearchedPath(
+                        wanted, schema, !wanted.isNull() && !wanted.value().isEmpty())
+                .walk(emptyNode, new Start(0, false));
     }
 
-    private NestedValue walk(NestedValue from, int first) {
+    private NestedValue walk(NestedValue from, Start start) {
         NestedValue place = from;
-        for (int i = first; i < steps.size(); i++) {
+        for (int i = start.step(); i < steps.size(); i++) {
+            boolean isMarked = start.isMarked() || place.isSecret();
             if (place.isAny()) {
-                return inAny(place.codec(), i);
+                return inAny(place.codec(), new Start(i, isMarked));
             }
             if (place.isFree()) {
+                if (isMarked && steps.subList(i, steps.size()).stream().anyMatch(FieldPath.Match.class::isInstance)) {
+                    throw comparesSecret();
+                }
                 return fitting(
-                        NodeValues.of(schema, Struct.getDefaultInstance()).at(FieldPath.parse("member")));
+                        NodeValues.of(schema, Struct.getDefaultInstance()).at(FieldPath.parse("member")), isMarked);
             }
             FieldDescriptor field = place.field();
             if (field != null && field.isMapField() && steps.get(i) instanceof FieldPath.Name) {
-                return fitting(step(place, new FieldPath(steps.subList(i, steps.size())), i));
+                return fitting(step(place, new FieldPath(steps.subList(i, steps.size())), i), isMarked);
             }
-            place = next(place, i);
+            place = next(place, i, isMarked);
         }
-        return fitting(place);
+        return fitting(place, start.isMarked());
     }
 
-    private NestedValue next(NestedValue place, int i) {
+    private NestedValue next(NestedValue place, int i, boolean isMarked) {
         FieldPath.Step step = steps.get(i);
         FieldDescriptor field = place.field();
         if (field != null && field.isMapField() && step instanceof FieldPath.Each) {
@@ -95,7 +115,8 @@ final class SearchedPath {
         NestedValue element = place.toEdit(NEW_ELEMENT);
         if (step instanceof FieldPath.Match match) {
             Assignment key = new Assignment(match.field(), NodeValues.path(match.field()), "null");
-            NestedValue unused = new SearchedPath(key, schema).walk(element, 0);
+            NestedValue unused =
+                    new SearchedPath(key, schema, !match.value().isEmpty()).walk(element, new Start(0, isMarked));
         }
         return element;
     }
@@ -108,23 +129,24 @@ final class SearchedPath {
         }
     }
 
-    private NestedValue inAny(JsonCodec codec, int i) {
-        Supplier<NestedValue> known = behindAny.get(i);
+    private NestedValue inAny(JsonCodec codec, Start start) {
+        Supplier<NestedValue> known = behindAny.get(start);
         if (known == null) {
             try {
-                NestedValue place = inSomeType(codec, i);
+                NestedValue place = inSomeType(codec, start);
                 known = () -> place;
             } catch (RequestException e) {
                 known = () -> {
                     throw e;
                 };
             }
-            behindAny.put(i, known);
+            behindAny.put(start, known);
         }
         return known.get();
     }
 
-    private NestedValue inSomeType(JsonCodec codec, int i) {
+    private NestedValue inSomeType(JsonCodec codec, Start start) {
+        int i = start.step();
         String name = steps.get(i) instanceof FieldPath.Name plain
                 ? plain.name()
                 : steps.get(i) instanceof FieldPath.Key key ? key.key() : null;
@@ -132,6 +154,9 @@ final class SearchedPath {
             throw refusal(i, "is not a list; name one of its fields");
         }
         if (name.equals("value")) {
+            if (comparesValue && start.isMarked()) {
+                throw comparesSecret();
+            }
             return NodeValues.of(schema, Any.getDefaultInstance()); // it can hold any of protobuf's own types there
         }
         Collection<Descriptor> types = codec.anyTypes(schema.root());
@@ -139,13 +164,18 @@ final class SearchedPath {
                 .filter(type -> JsonCodec.hasFieldsAsMembers(type) && codec.field(type, name) != null)
                 .sorted(Comparator.comparing(Descriptor::getFullName))
                 .toList();
+        NestedValue found = null;
         RequestException furthest = null;
         for (Descriptor type : candidates) {
             try {
-                return walk(NodeValues.of(schema, DynamicMessage.getDefaultInstance(type)), i);
+                NestedValue place = walk(NodeValues.of(schema, DynamicMessage.getDefaultInstance(type)), start);
+                found = found == null ? place : found; // a later type may have a secret of this name
             } catch (RequestException e) {
                 furthest = furthest == null || reach(e) > reach(furthest) ? e : furthest;
             }
+        }
+        if (found != null) {
+            return found;
         }
         if (furthest != null) {
             throw furthest;
@@ -167,11 +197,31 @@ final class SearchedPath {
         return Objects.requireNonNull(refusal.getMessage()).indexOf(": ");
     }
 
-    private NestedValue fitting(NestedValue place) {
+    private NestedValue fitting(NestedValue place, boolean isBelowMark) {
+        boolean holdsTexts = place.isText() || place.isWholeList() || place.messageType() != null;
+        if (comparesValue && holdsTexts && (isBelowMark || place.isSecret())) {
+            throw comparesSecret();
+        }
         if (!wanted.isNull()) {
-            Object unused = wanted.valueFor(place);
+            place.holding(wanted.valueFor(place)).forEachLeaf(leaf -> {
+                if (comparesValue && leaf.isSecretText()) {
+                    throw comparesSecret();
+                }
+            });
         }
         return place;
+    }
+
+    /** Returns the refusal of a secret. It names only fields, since a selector on the way may have a value too. */
+    private SecretException comparesSecret() {
+        List<FieldPath.Step> unselected = steps.stream()
+                .map(step -> step instanceof FieldPath.Match ? new FieldPath.Each() : step)
+                .toList();
+        return new SecretException(
+                null,
+                new FieldPath(unselected)
+                        + " is a secret, or has one, and a search cannot compare sealed values; search by other fields,"
+                        + " or with the value null for an unset secret");
     }
 
     /** Returns the refusal of a step, at the place that it starts from. */

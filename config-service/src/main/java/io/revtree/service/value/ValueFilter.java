@@ -23,6 +23,7 @@ public final class ValueFilter implements Predicate<Message> {
      * Creates the test for nodes of some types.
      *
      * @throws RequestException if the assignments fit none of the types, so that a mistake does not pass for "no such node"
+     * @throws io.revtree.SecretException if one compares a secret in any of the types
      */
     public ValueFilter(List<String> assignments, List<Descriptor> types, Schema schema, JsonCodec json) {
         List<String> distinct = assignments.stream().distinct().toList();
