@@ -2,6 +2,8 @@ package io.revtree;
 
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitInfo.Leniency;
+import io.revtree.repository.Settings;
+import io.revtree.secrets.Sealing;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -11,20 +13,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null, Leniency.NONE);
+    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null, Leniency.NONE, true);
 
     private final @Nullable String author;
     private final @Nullable String message;
     private final boolean strict;
     private final @Nullable ChangeId expected;
     private final Leniency leniency;
+    private final boolean mayUseKeyring;
 
     private CommitOptions(
             @Nullable String author,
             @Nullable String message,
             boolean strict,
             @Nullable ChangeId expected,
-            Leniency leniency) {
+            Leniency leniency,
+            boolean mayUseKeyring) {
+        this.mayUseKeyring = mayUseKeyring;
         this.leniency = leniency;
         this.strict = strict;
         this.author = author;
@@ -49,7 +54,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the name is too long
      */
     public CommitOptions author(String name) {
-        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict, expected, leniency);
+        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict, expected, leniency, mayUseKeyring);
     }
 
     /**
@@ -60,7 +65,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the text is too long
      */
     public CommitOptions message(String text) {
-        return new CommitOptions(author, CommitInfo.checkMessage(text), strict, expected, leniency);
+        return new CommitOptions(author, CommitInfo.checkMessage(text), strict, expected, leniency, mayUseKeyring);
     }
 
     /**
@@ -70,7 +75,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true, expected, leniency);
+        return new CommitOptions(author, message, true, expected, leniency, mayUseKeyring);
     }
 
     /**
@@ -81,7 +86,8 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions expect(ChangeId change) {
-        return new CommitOptions(author, message, strict, Objects.requireNonNull(change, ChangeId.ABSENT), leniency);
+        return new CommitOptions(
+                author, message, strict, Objects.requireNonNull(change, ChangeId.ABSENT), leniency, mayUseKeyring);
     }
 
     /**
@@ -91,18 +97,36 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions ignoreRules() {
-        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES);
+        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES, mayUseKeyring);
     }
 
     /**
      * Returns these options with new rules accepting the data that the branch already has. Without this, a commit that
      * changes rules is refused if that data violates them: an {@link ConfigBranch#upgradeSchema upgrade of the schema},
-     * a merge, or the first commit of a program with new fields.
+     * a merge, or the first commit of a program with new fields. A commit that changes the key of the secrets keeps those
+     * that it cannot reveal, sealed with the old key.
      *
      * @return the changed options
      */
     public CommitOptions keepViolations() {
-        return new CommitOptions(author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS));
+        return new CommitOptions(author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), mayUseKeyring);
+    }
+
+    /**
+     * Returns these options for a writer who may not reveal secrets, as a server has them. The commit then does not use
+     * the root's {@link Keyring}: an equal plain value is sealed anew, so that the writer cannot test guesses, and secrets
+     * cannot be moved. Other options cannot undo this.
+     *
+     * @return the changed options
+     */
+    public CommitOptions withoutKeyring() {
+        return new CommitOptions(author, message, strict, expected, leniency, false);
+    }
+
+    /** Returns the keys that a commit may use; null for none. */
+    @Nullable
+    Keyring keyring(Settings root) {
+        return mayUseKeyring ? root.keyring() : null;
     }
 
     private Leniency atLeast(Leniency other) {
@@ -119,13 +143,14 @@ public final class CommitOptions {
     }
 
     /** Returns the description of a new commit, with defaults for the author and the message. */
-    CommitInfo info(String defaultAuthor, String defaultMessage) {
+    CommitInfo info(Settings root, String defaultMessage) {
         return new CommitInfo(
                 TransactionId.random(),
-                authorOr(defaultAuthor),
+                authorOr(root.author()),
                 leniency.noteIn(message == null ? CommitInfo.checkMessage(defaultMessage) : message),
                 expected,
-                leniency);
+                leniency,
+                new Sealing(keyring(root)));
     }
 
     boolean isStrict() {
@@ -148,7 +173,8 @@ public final class CommitOptions {
                 message == null ? others.message : message,
                 strict || others.strict,
                 expected == null ? others.expected : expected,
-                atLeast(others.leniency));
+                atLeast(others.leniency),
+                mayUseKeyring && others.mayUseKeyring);
     }
 
     /** Returns what is set, for logs. */

@@ -11,6 +11,7 @@ import io.revtree.hooks.Worktree;
 import io.revtree.index.HistoryIndex;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
+import io.revtree.repository.Settings;
 import io.revtree.schema.TreeSchema;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.ReadHooks;
@@ -65,8 +66,9 @@ public class ConfigBranch extends TreeEditor {
         this.branch = branch;
         this.watches = watches;
         this.options = options;
-        String author = repository.settings().author();
-        this.writer = new BranchWriter(repository, branch, message -> options.info(author, message));
+        Settings settings = repository.settings();
+        this.writer = new BranchWriter(
+                repository, branch, options.keyring(settings), message -> options.info(settings, message));
         this.transactions = new RetriedTransaction(repository, branch, options);
     }
 
@@ -102,6 +104,19 @@ public class ConfigBranch extends TreeEditor {
      */
     public ConfigSnapshot head() {
         return snapshot(knownHead());
+    }
+
+    /**
+     * Returns the own fields of a node with plain secrets, as {@link ConfigSnapshot#reveal} does for {@link #head}.
+     *
+     * @param <M> the type of the message
+     * @param path the path of a node
+     * @param type the generated class of the node, or {@code Message}
+     * @return the node
+     * @throws SecretException if the root lacks the key, or a secret is spoiled
+     */
+    public <M extends Message> M reveal(String path, Class<M> type) {
+        return head().reveal(path, type);
     }
 
     /**

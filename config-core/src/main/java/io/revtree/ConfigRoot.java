@@ -704,6 +704,15 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Returns whether this root was given private keys.
+     *
+     * @return true after {@link Builder#keyring}
+     */
+    public boolean hasKeyring() {
+        return repository().settings().keyring() != null;
+    }
+
+    /**
      * Returns figures of this root, for monitoring.
      *
      * @return the figures of this moment
@@ -911,6 +920,19 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
             settings = settings.withCheck((commit, out) -> check.check(new ProposedCommit(commit), out));
+            return this;
+        }
+
+        /**
+         * Gives the root the private keys of the tree's secrets. Writing needs none. With them, the root can
+         * {@link ConfigSnapshot#revealed() reveal} secrets, move them and seal them with a new key, and writing an equal
+         * plain value is not a change.
+         *
+         * @param keys the keys
+         * @return this builder
+         */
+        public Builder keyring(Keyring keys) {
+            settings = settings.withKeyring(Objects.requireNonNull(keys, "the keyring is null"));
             return this;
         }
 

@@ -1,6 +1,8 @@
 package io.revtree;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.index.HistoryIndex;
@@ -9,13 +11,18 @@ import io.revtree.log.LogSearch;
 import io.revtree.log.PathLog;
 import io.revtree.repository.Repository;
 import io.revtree.rules.RuledState;
+import io.revtree.secrets.Revealer;
+import io.revtree.secrets.SingleSecret;
+import io.revtree.secrets.TreeSecrets;
 import io.revtree.tree.PathPattern;
+import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.value.ValueTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,7 +39,16 @@ public final class ConfigSnapshot extends AbstractConfigView {
     private final CommitObject commit;
     private final Tree tree;
 
+    /** Null unless reads reveal secrets. */
+    private final @Nullable ReadHooks revealing;
+
     ConfigSnapshot(Repository repository, HistoryIndex index, CommitObject commit, Tree tree) {
+        this(repository, index, commit, tree, null);
+    }
+
+    private ConfigSnapshot(
+            Repository repository, HistoryIndex index, CommitObject commit, Tree tree, @Nullable ReadHooks revealing) {
+        this.revealing = revealing;
         this.repository = repository;
         this.index = index;
         this.commit = commit;
@@ -103,7 +119,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not have the path
      */
     public Stream<FoundNode> findAfter(String pattern, String after) {
-        return steps(() -> tree.findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after)));
+        return steps(() -> tree.findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after), revealing));
     }
 
     /**
@@ -301,6 +317,77 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public Map<String, String> referredContainers(String path) {
         return reading(() -> ruled().referredContainers(absolute(path)));
+    }
+
+    /**
+     * Returns the own fields of a node with plain secrets.
+     *
+     * @param <M> the type of the message
+     * @param path the path of a node
+     * @param type the generated class of the node, or {@code Message}
+     * @return the node
+     * @throws SecretException if the root lacks the key, or a secret is spoiled
+     */
+    public <M extends Message> M reveal(String path, Class<M> type) {
+        return revealed().get(path, type);
+    }
+
+    /**
+     * Returns this state for reading plain secrets, with {@code get}, {@code list}, {@code stream} and {@code find}. A
+     * read that meets a spoiled secret throws {@link SecretException}, so that no device gets a sealed text as a password.
+     *
+     * @return the revealing snapshot
+     * @throws SecretException if the root lacks the key
+     */
+    public ConfigSnapshot revealed() {
+        return revealed(spoiled -> {
+            throw new SecretException(spoiled.path(), spoiled.field() + " " + spoiled.message());
+        });
+    }
+
+    /**
+     * Returns this state as {@link #revealed()} does, but a secret that cannot be revealed stays sealed.
+     *
+     * @param spoiled is told of each such secret that a read meets, in the thread of the read
+     * @return the revealing snapshot
+     * @throws SecretException if the root lacks the key
+     */
+    public ConfigSnapshot revealed(Consumer<Violation> spoiled) {
+        TreeSecrets secrets = reading(() -> repository.secrets().of(commit.schema()));
+        return secrets == null
+                ? this
+                : new ConfigSnapshot(
+                        repository,
+                        index,
+                        commit,
+                        tree,
+                        new Revealer(
+                                secrets,
+                                tree.context().rootType(),
+                                repository.settings().keyring(),
+                                spoiled));
+    }
+
+    /**
+     * Seals a value for a file, without committing it. It needs no private key.
+     *
+     * @param path the path of a node, which need not exist unless the field is in an Any
+     * @param field the {@link FieldPath} of a secret; positions in lists do not matter
+     * @param plain the value; UTF-8 for a string
+     * @return the text, which only fits that place; empty for an empty value
+     * @throws SecretException if the field is not a secret
+     * @throws RuleViolationException if the value breaks a rule of the field
+     */
+    public String seal(String path, String field, ByteString plain) {
+        ConfigPath at = absolute(path);
+        FieldPath place = FieldPath.parse(field);
+        return reading(() -> SingleSecret.seal(repository.secrets().of(commit.schema()), tree, at, place, plain));
+    }
+
+    @Override
+    @Nullable
+    ReadHooks readHooks() {
+        return revealing;
     }
 
     private RuledState ruled() {

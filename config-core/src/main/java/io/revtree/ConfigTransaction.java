@@ -11,14 +11,14 @@ import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.hooks.SeenChanges;
 import io.revtree.hooks.Worktree;
-import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
+import io.revtree.secrets.Sealing;
+import io.revtree.secrets.SecretMerge;
 import io.revtree.tree.Node;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
-import io.revtree.tree.TreeDiff;
 import io.revtree.write.TransactionMoves;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +68,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     private CommitInfo.Leniency leniency = CommitInfo.Leniency.NONE;
 
     private final TransactionMoves moves;
+    private final Sealing sealing;
 
     /** True if this transaction belongs to a preview, and must not be committed. */
     private boolean forPreview;
@@ -120,7 +121,14 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** Creates a transaction whose paths are relative to {@code place}. */
     ConfigTransaction(Repository repository, Branch branch, Base base, ConfigPath place, CommitOptions options) {
-        this(repository, branch, base, place, options, TransactionId.random());
+        this(
+                repository,
+                branch,
+                base,
+                place,
+                options,
+                TransactionId.random(),
+                new Sealing(options.keyring(repository.settings())));
     }
 
     private ConfigTransaction(
@@ -129,29 +137,39 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             Base base,
             ConfigPath place,
             CommitOptions options,
-            TransactionId id) {
-        this(repository, branch, base, place, new Worktree(branch.hooks(), id, base.tree()), false, options.isStrict());
+            TransactionId id,
+            Sealing sealing) {
+        this(repository, branch, base, place, id, sealing, null, options.isStrict());
         this.author = options.authorOr(author);
         this.message = options.message();
         this.expectedChange = options.expected();
         this.leniency = options.leniency();
     }
 
+    /** @param outer the worktree of the commit that this transaction joins; null if it makes its own */
     private ConfigTransaction(
             Repository repository,
             Branch branch,
             Base base,
             ConfigPath place,
-            Worktree worktree,
-            boolean joined,
+            TransactionId id,
+            Sealing sealing,
+            @Nullable Worktree outer,
             boolean strict) {
         super(strict);
         this.repository = repository;
         this.branch = branch;
         this.base = base;
         this.place = place;
-        this.worktree = worktree;
-        this.joined = joined;
+        this.sealing = sealing;
+        this.worktree = outer == null
+                ? new Worktree(
+                        branch.hooks(),
+                        id,
+                        () -> repository.sealer(base().commit().schema(), sealing),
+                        base.tree())
+                : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
+        this.joined = outer != null;
         this.moves = new TransactionMoves(repository, branch);
         this.author = repository.settings().author();
     }
@@ -163,9 +181,16 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             Branch branch,
             boolean strict,
             Function<ConfigTransaction, R> edits) {
-        Worktree inner = new Worktree(branch.hooks(), outer.id(), outer.tree());
         try (ConfigTransaction part = new ConfigTransaction(
-                repository, branch, Base.of(branch.head()), ConfigPath.ROOT, inner, true, strict)) {
+                repository,
+                branch,
+                Base.of(branch.head()),
+                ConfigPath.ROOT,
+                outer.id(),
+                new Sealing(null),
+                outer,
+                strict)) {
+            Worktree inner = part.worktree;
             R result = branch.hooks().redirected(inner, () -> edits.apply(part));
             if (!part.ended()) {
                 outer.take(inner);
@@ -254,11 +279,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * @throws NodeNotFoundException if there is no such child
      * @throws DuplicateKeyException if the new key exists
      * @throws InvalidPathException if the paths are not in one container with keys
+     * @throws SecretException if secrets would move, and the root lacks their key
      */
     public void move(String path, String newPath) {
         ConfigPath from = absolute(path);
         ConfigPath to = absolute(newPath);
-        make(new EditDescription("move " + from + " to", to), tree -> moves.add(tree, from, to));
+        make(new EditDescription("move " + from + " to", to), tree -> moves.add(tree, from, to, worktree.filter()));
         // Two removals of one node would merge, and so would two equal additions.
         worktree.required().add(tree().spelled(from));
         worktree.required().add(tree().spelled(to));
@@ -346,7 +372,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             conflicts.addAll(changedConditions(head.tree(), began, edited));
-            return ThreeWayMerge.of(began.tree(), head.tree(), edited, mergeSettings(head));
+            return merger(head).of(began.tree(), head.tree(), edited);
         });
         conflicts.addAll(merged.conflicts());
         Tree next = merged.tree().seal();
@@ -364,7 +390,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 // Programs without checks rely on the veto coming from the commit alone.
             }
         }
-        return new ConfigPreview(TreeDiff.changes(head.tree(), next), ThreeWayMerge.inPathOrder(conflicts, edited));
+        return new ConfigPreview(
+                repository.previewed(head.commit().schema(), head.tree(), next),
+                ThreeWayMerge.inPathOrder(conflicts, edited));
     }
 
     /**
@@ -398,7 +426,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             if (!changed.isEmpty()) {
                 throw new MergeConflictException(ThreeWayMerge.inPathOrder(changed, edited));
             }
-            return ThreeWayMerge.of(List.of(began.tree()), next, edited, mergeSettings(branch.head()), decide);
+            return merger(branch.head()).of(List.of(began.tree()), next, edited, decide);
         });
         Tree shown = merged.tree().seal();
         List<Conflict> overtaken = moves.conflicts(began.tree(), next, shown);
@@ -480,7 +508,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 author,
                 leniency.noteIn(message == null ? summary.message() : message),
                 expectedChange,
-                leniency);
+                leniency,
+                sealing);
     }
 
     /** Makes this a transaction that cannot be committed. */
@@ -498,8 +527,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      */
     void repeatOnConflict(Consumer<ConfigTransaction> edits, CommitOptions options) {
         repetition = head -> {
-            try (ConfigTransaction again =
-                    new ConfigTransaction(repository, branch, Base.of(head), place, options, id()).forPreview()) {
+            try (ConfigTransaction again = new ConfigTransaction(
+                            repository, branch, Base.of(head), place, options, id(), sealing)
+                    .forPreview()) {
                 boolean isInTime = branch.limited(repository.settings().hookTimeout(), () -> edits.accept(again));
                 return isInTime && !again.lacksContent && again.info().equals(info()) ? again.tree() : null;
             } catch (RuntimeException e) {
@@ -517,13 +547,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return new CommitOutcome(CommitOutcome.Kind.UNCHANGED, head, head.id());
     }
 
-    private MergeSettings mergeSettings(BranchHead head) {
-        return repository.mergeSettings(head.commit().schema());
+    private SecretMerge merger(BranchHead head) {
+        return repository.merger(head.commit().schema(), sealing.keyring());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {
         List<Conflict> changedConditions = changedConditions(head.tree(), began, made);
-        ThreeWayMerge.Merged merged = ThreeWayMerge.of(began.tree(), head.tree(), made, mergeSettings(head));
+        ThreeWayMerge.Merged merged = merger(head).of(began.tree(), head.tree(), made);
         if (changedConditions.isEmpty()) {
             Tree next = merged.orThrow().seal();
             changedConditions.addAll(moves.conflicts(began.tree(), head.tree(), next));

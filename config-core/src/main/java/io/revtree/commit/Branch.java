@@ -9,9 +9,11 @@ import io.revtree.history.CommitObject;
 import io.revtree.hooks.Hooks;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
+import io.revtree.secrets.Sealing;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.thread.SystemCalls;
+import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One branch as this process sees it: the newest known head, and the only way to commit to the branch. The head is
@@ -47,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class Branch {
 
+    private final Repository repository;
     private final KvStore store;
     private final String name;
     private final String ref;
@@ -70,6 +74,7 @@ public final class Branch {
      */
     Branch(Repository repository, String name, byte[] value, CommitFollower follower) {
         this.follower = follower;
+        this.repository = repository;
         this.store = repository.store();
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
@@ -236,5 +241,11 @@ public final class Branch {
         }
         scheduler.drafted(SystemCalls.nanoTime() - began);
         groupCommit.drafted(pending, draft);
+    }
+
+    /** Returns the filter that seals the edits of a commit on a head; null if there are no secrets. */
+    @Nullable
+    FieldFilter sealer(BranchHead head, Sealing sealing) {
+        return repository.sealer(head.commit().schema(), sealing);
     }
 }

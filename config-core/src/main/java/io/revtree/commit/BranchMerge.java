@@ -1,6 +1,7 @@
 package io.revtree.commit;
 
 import io.revtree.Conflict;
+import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
@@ -9,7 +10,6 @@ import io.revtree.history.Commits;
 import io.revtree.history.HistoryCuts;
 import io.revtree.history.MergeBases;
 import io.revtree.history.PruneRetry;
-import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
@@ -36,6 +36,7 @@ public final class BranchMerge implements CommitAttempt {
     private final Branch into;
     private final CommitObject from;
     private final Tree theirs;
+    private final @Nullable Keyring keyring;
     private final Function<Conflict, MergeChoice> decide;
 
     /** The last search for merge bases, which reads all commits since the branches forked. */
@@ -46,13 +47,20 @@ public final class BranchMerge implements CommitAttempt {
     /**
      * Reads the tree of the commit.
      *
+     * @param keyring the keys that may compare secrets; null for none
      * @param decide called for each conflict, and again if there is a newer head
      * @throws io.revtree.SchemaMismatchException if the program's schema contradicts that of the commit
      */
-    public BranchMerge(Repository repository, Branch into, CommitObject from, Function<Conflict, MergeChoice> decide) {
+    public BranchMerge(
+            Repository repository,
+            Branch into,
+            CommitObject from,
+            @Nullable Keyring keyring,
+            Function<Conflict, MergeChoice> decide) {
         this.repository = repository;
         this.into = into;
         this.from = from;
+        this.keyring = keyring;
         this.decide = decide;
         repository.schemas().next(from.schema());
         this.theirs = repository.tree(from);
@@ -98,12 +106,9 @@ public final class BranchMerge implements CommitAttempt {
         List<Tree> baseTrees =
                 bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();
         return new BranchUpdate.Merge(
-                ThreeWayMerge.of(
-                                baseTrees,
-                                ourTree,
-                                theirs.in(ourTree.context()),
-                                repository.mergeSettings(schema),
-                                decide)
+                repository
+                        .merger(schema, keyring)
+                        .of(baseTrees, ourTree, theirs.in(ourTree.context()), decide)
                         .orThrow()
                         .seal(),
                 from,

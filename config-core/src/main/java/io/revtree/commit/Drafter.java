@@ -1,8 +1,10 @@
 package io.revtree.commit;
 
 import io.revtree.ConfigPreview;
+import io.revtree.Violation;
 import io.revtree.gate.Candidate;
 import io.revtree.gate.Gate;
+import io.revtree.gate.SecretCheck;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.SkipChain;
@@ -10,6 +12,7 @@ import io.revtree.hooks.TimeLimit;
 import io.revtree.object.ObjectBatch;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
+import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.thread.Retries;
@@ -38,8 +41,9 @@ final class Drafter {
      *
      * @param tree sealed, with the types for the schema
      * @param moves false if it is the state of the head, and no commit is needed
+     * @param ofSecrets the violations that sealing has found
      */
-    private record Settled(Tree tree, BlobId schema, boolean moves) {}
+    private record Settled(Tree tree, BlobId schema, boolean moves, List<Violation> ofSecrets) {}
 
     /**
      * @param landed returns the newest head that is known to be in the store
@@ -77,13 +81,13 @@ final class Drafter {
     /** Returns the result that an update of a head would have at the gate. */
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         return repository.reading(
-                base.commit(), () -> gate.preview(candidate(base, info, settle(base, allowed(base, wanted)))));
+                base.commit(), () -> gate.preview(candidate(base, info, settle(base, info, allowed(base, wanted)))));
     }
 
     private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         BranchUpdate update = allowed(base, wanted);
-        Settled next = settle(base, update);
-        if (!gate.isOpenTo(info, next.schema())) {
+        Settled next = settle(base, info, update);
+        if (!gate.isOpenTo(info, next.schema()) || !next.ofSecrets().isEmpty()) {
             gate.pass(candidate(base, info, next));
         }
         if (!next.moves()) {
@@ -107,12 +111,12 @@ final class Drafter {
     }
 
     /** Settles the bytes and hashes of the tree, and the schema that goes with it. */
-    private Settled settle(BranchHead base, BranchUpdate update) {
+    private Settled settle(BranchHead base, CommitInfo info, BranchUpdate update) {
         CommitObject parent = base.commit();
         if (update instanceof BranchUpdate.FastForward forward) {
             repository.checkFormatForNew(forward.to().schema());
             return new Settled(
-                    forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()));
+                    forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()), List.of());
         }
         Tree tree = update.tree().seal();
         BlobId schema;
@@ -125,24 +129,42 @@ final class Drafter {
                     ? repository.schemas().upgraded(parent.schema())
                     : parent.schema();
             if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
-                return new Settled(base.tree(), upgraded, false);
+                return new Settled(base.tree(), upgraded, false, List.of());
             }
             schema = repository.schemas().next(upgraded);
         }
         if (!schema.equals(parent.schema())) {
             repository.checkFormatForNew(schema);
+            tree = tree.in(repository.context(schema), landed.get().tree());
         }
-        return new Settled(
-                schema.equals(parent.schema())
-                        ? tree
-                        : tree.in(repository.context(schema), landed.get().tree()),
-                schema,
-                true);
+        TreeSecrets secrets = repository.secrets().of(schema);
+        if (secrets == null) {
+            return new Settled(tree, schema, true, List.of());
+        }
+        SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
+                .of(
+                        repository.schemas().read(parent.schema()),
+                        base.tree(),
+                        tree,
+                        landed.get().tree());
+        // An old plain value that is restored can turn out to be the secret that the head has.
+        boolean moves = update instanceof BranchUpdate.Merge
+                || !schema.equals(parent.schema())
+                || !sealed.tree().id().equals(base.tree().id());
+        return new Settled(sealed.tree(), schema, moves, sealed.violations());
     }
 
     private Candidate candidate(BranchHead base, CommitInfo info, Settled next) {
         Tree before = base.tree().in(next.tree().context(), landed.get().tree());
-        return new Candidate(branch, info, before, next.tree(), base.commit().schema(), next.schema(), next.moves());
+        return new Candidate(
+                branch,
+                info,
+                before,
+                next.tree(),
+                base.commit().schema(),
+                next.schema(),
+                next.moves(),
+                next.ofSecrets());
     }
 
     /** Returns the schema if it is a new one, and the objects of the tree that the base does not have. */

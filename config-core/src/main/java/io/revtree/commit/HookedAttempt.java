@@ -18,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 public final class HookedAttempt implements CommitAttempt {
 
     private final Branch branch;
+    private final CommitInfo info;
     private final CommitAttempt attempt;
     private final BeforeHookRun beforeHooks;
     private final AfterHookRun afterHooks;
 
-    private HookedAttempt(Branch branch, CommitAttempt attempt, BeforeHookRun beforeHooks, AfterHookRun afterHooks) {
+    private HookedAttempt(
+            Branch branch, CommitInfo info, CommitAttempt attempt, BeforeHookRun beforeHooks, AfterHookRun afterHooks) {
+        this.info = info;
         this.branch = branch;
         this.attempt = attempt;
         this.beforeHooks = beforeHooks;
@@ -49,7 +52,7 @@ public final class HookedAttempt implements CommitAttempt {
         BeforeHookRun beforeHooks = hooks.beforeHookRun(info.transaction(), shown == null ? null : shown.get());
         AfterHookRun afterHooks = hooks.afterHookRun();
         try {
-            return branch.commit(info, new HookedAttempt(branch, attempt, beforeHooks, afterHooks));
+            return branch.commit(info, new HookedAttempt(branch, info, attempt, beforeHooks, afterHooks));
         } finally {
             afterHooks.settle();
         }
@@ -65,17 +68,19 @@ public final class HookedAttempt implements CommitAttempt {
     public static ConfigPreview preview(
             Branch branch, CommitInfo info, BranchHead head, BranchUpdate update, @Nullable SeenChanges shown) {
         BeforeHookRun beforeHooks = branch.hooks().beforeHookRun(info.transaction(), shown);
-        return branch.preview(head, info, withHooks(branch, beforeHooks, head, update));
+        return branch.preview(head, info, withHooks(branch, info, beforeHooks, head, update));
     }
 
-    private static BranchUpdate withHooks(Branch branch, BeforeHookRun hooks, BranchHead head, BranchUpdate update) {
-        Tree edited = hooks.onto(branch.treeOf(head, update.tree().context()), update.tree());
+    private static BranchUpdate withHooks(
+            Branch branch, CommitInfo info, BeforeHookRun hooks, BranchHead head, BranchUpdate update) {
+        Tree edited = hooks.onto(
+                branch.treeOf(head, update.tree().context()), update.tree(), () -> branch.sealer(head, info.sealing()));
         return edited == update.tree() ? update : update.with(edited);
     }
 
     @Override
     public BranchUpdate onto(BranchHead head) {
-        return withHooks(branch, beforeHooks, head, attempt.onto(head));
+        return withHooks(branch, info, beforeHooks, head, attempt.onto(head));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.revtree.commit;
 import io.revtree.ConfigException;
 import io.revtree.Conflict;
 import io.revtree.ContentionException;
+import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.history.CommitObject;
 import io.revtree.refs.RefLifecycle;
@@ -49,13 +50,18 @@ public final class PinnedMerge implements CommitAttempt, AutoCloseable {
      * @throws io.revtree.SchemaMismatchException if the program's schema contradicts that of the commit
      * @throws io.revtree.PrunedRevisionException if the commit was pruned
      */
-    public PinnedMerge(Repository repository, Branch into, CommitObject from, Function<Conflict, MergeChoice> decide) {
+    public PinnedMerge(
+            Repository repository,
+            Branch into,
+            CommitObject from,
+            @Nullable Keyring keyring,
+            Function<Conflict, MergeChoice> decide) {
         this.repository = repository;
         this.into = into;
         this.from = from;
         this.pin = repository.pinKept(from, PINNED);
         try {
-            this.merge = new BranchMerge(repository, into, from, decide);
+            this.merge = new BranchMerge(repository, into, from, keyring, decide);
         } catch (Throwable e) {
             close();
             throw e;

@@ -1,8 +1,10 @@
 package io.revtree.gate;
 
+import io.revtree.Violation;
 import io.revtree.history.CommitInfo;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param schemaBefore the schema that the head links; null for the first commit
  * @param schemaAfter the schema that the commit would link
  * @param moves false if the branch would stay where it is
+ * @param ofSecrets the violations that sealing has found
  */
 public record Candidate(
         String branch,
@@ -23,4 +26,5 @@ public record Candidate(
         Tree after,
         @Nullable BlobId schemaBefore,
         BlobId schemaAfter,
-        boolean moves) {}
+        boolean moves,
+        List<Violation> ofSecrets) {}

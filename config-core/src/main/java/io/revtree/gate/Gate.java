@@ -5,10 +5,11 @@ import io.revtree.ConfigPreview;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.history.CommitInfo;
 import io.revtree.hooks.TimeLimit;
+import io.revtree.secrets.SecretBook;
+import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
-import io.revtree.tree.TreeDiff;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 public final class Gate {
 
     private final Checks checks;
+    private final SecretBook secrets;
     private final TimeLimit timeLimit;
     private final String storeId;
     private final Function<BlobId, TreeContext> linked;
@@ -30,11 +32,13 @@ public final class Gate {
      */
     public Gate(
             Checks checks,
+            SecretBook secrets,
             TimeLimit timeLimit,
             String storeId,
             Function<BlobId, TreeContext> linked,
             Supplier<Tree> stored) {
         this.checks = checks;
+        this.secrets = secrets;
         this.timeLimit = timeLimit;
         this.storeId = storeId;
         this.linked = linked;
@@ -69,7 +73,7 @@ public final class Gate {
     public ConfigPreview preview(Candidate commit) {
         Findings findings = checks.of(commit, stored, timeLimit);
         return new ConfigPreview(
-                TreeDiff.changes(commit.before(), commit.after()),
+                secrets.changesWithoutPlain(commit.schemaAfter(), commit.before(), commit.after()),
                 List.of(),
                 findings.listed(),
                 findings.count(),
@@ -79,10 +83,13 @@ public final class Gate {
     /** Hashes by the linked schema: the program's may have other names, or lack children that a merge changes. */
     private ChangeId changeId(Candidate commit) {
         TreeContext types = linked.apply(commit.schemaAfter());
+        Tree before = commit.before().in(types, stored.get());
+        Tree after = commit.after().in(types, stored.get());
+        TreeSecrets sealed = secrets.of(commit.schemaAfter());
         return ChangeHash.of(
                 storeId,
                 commit,
-                commit.before().in(types, stored.get()),
-                commit.after().in(types, stored.get()));
+                before,
+                sealed == null ? after : commit.info().sealing().blanked(sealed, before, after));
     }
 }

@@ -38,7 +38,7 @@ public final class RuleBook {
     }
 
     /** Returns the rules of a schema; null if it has none. */
-    private @Nullable TreeRules of(BlobId id) {
+    public @Nullable TreeRules of(BlobId id) {
         TreeSchema schema = schemas.apply(id);
         return schema.hasRules() ? rules(id, schema, contexts.apply(id)) : null;
     }

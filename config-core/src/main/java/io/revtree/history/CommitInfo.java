@@ -3,6 +3,7 @@ package io.revtree.history;
 import io.revtree.ChangeId;
 import io.revtree.LimitExceededException;
 import io.revtree.TransactionId;
+import io.revtree.secrets.Sealing;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param message why it is made; may be empty
  * @param expected the id of the only change that it may make, which is not stored; null for any change
  * @param leniency the violations of the tree's rules that it may have
+ * @param sealing the secrets that it has sealed so far
  */
 public record CommitInfo(
         TransactionId transaction,
         String author,
         String message,
         @Nullable ChangeId expected,
-        Leniency leniency) {
+        Leniency leniency,
+        Sealing sealing) {
 
     /** The violations that a commit may have, from the fewest to the most. */
     public enum Leniency {
@@ -43,7 +46,7 @@ public record CommitInfo(
 
     /** Describes a commit that may make any change. */
     public CommitInfo(TransactionId transaction, String author, String message) {
-        this(transaction, author, message, null, Leniency.NONE);
+        this(transaction, author, message, null, Leniency.NONE, new Sealing(null));
     }
 
     /**

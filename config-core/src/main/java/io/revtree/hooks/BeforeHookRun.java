@@ -1,7 +1,9 @@
 package io.revtree.hooks;
 
 import io.revtree.TransactionId;
+import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +36,10 @@ public final class BeforeHookRun {
      *
      * @param head the head's tree
      * @param made the tree that the commit makes from it, without hooks; it is returned if the hooks edit nothing
+     * @param filter supplies the filter for the edits of hooks; null for none
      * @throws io.revtree.RejectedChangeException if a hook throws
      */
-    public Tree onto(Tree head, Tree made) {
+    public Tree onto(Tree head, Tree made, Supplier<@Nullable FieldFilter> filter) {
         if (!hooks.hasBefore()) {
             return made;
         }
@@ -44,7 +47,7 @@ public final class BeforeHookRun {
         if (seen != null && seen.isAll(head, sealed)) {
             return made;
         }
-        Worktree worktree = new Worktree(hooks, id, sealed);
+        Worktree worktree = new Worktree(hooks, id, filter, sealed);
         hooks.show(worktree, head, sealed, seen);
         Tree result = worktree.tree();
         boolean isUnedited = result == sealed && worktree.required().isEmpty();

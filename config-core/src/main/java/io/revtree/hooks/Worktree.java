@@ -4,10 +4,12 @@ import io.revtree.ClosedTransactionException;
 import io.revtree.ConfigPath;
 import io.revtree.TransactionId;
 import io.revtree.collection.EditOwner;
+import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ public final class Worktree {
 
     private final Hooks hooks;
     private final TransactionId id;
+    private final Supplier<@Nullable FieldFilter> filter;
     private final Set<ConfigPath> required = new LinkedHashSet<>();
     private final Set<ConfigPath> decided = new LinkedHashSet<>();
     private @Nullable Tree tree;
@@ -28,8 +31,13 @@ public final class Worktree {
      */
     private @Nullable EditOwner owner;
 
-    /** Creates a worktree that starts with {@code tree}. */
-    public Worktree(Hooks hooks, TransactionId id, Tree tree) {
+    /**
+     * Creates a worktree that starts with {@code tree}.
+     *
+     * @param filter supplies the filter for an edit; null for none
+     */
+    public Worktree(Hooks hooks, TransactionId id, Supplier<@Nullable FieldFilter> filter, Tree tree) {
+        this.filter = filter;
         this.hooks = hooks;
         this.id = id;
         this.tree = tree;
@@ -38,6 +46,11 @@ public final class Worktree {
     /** Returns the id of the transaction. */
     public TransactionId id() {
         return id;
+    }
+
+    /** Returns the filter that the next edit passes; null for none. */
+    public @Nullable FieldFilter filter() {
+        return filter.get();
     }
 
     /**
@@ -89,7 +102,7 @@ public final class Worktree {
 
     private void editWithHooks(UnaryOperator<Tree> edit) {
         Tree before = tree();
-        Tree after = edit.apply(before);
+        Tree after = before.edited(filter(), edit);
         if (after == before) {
             return;
         }
@@ -129,7 +142,7 @@ public final class Worktree {
         editor.begin();
         boolean done = false;
         try {
-            tree = edit.apply(open());
+            tree = open().edited(filter(), edit);
             done = true;
         } finally {
             if (!done && editor.hasChanged()) {

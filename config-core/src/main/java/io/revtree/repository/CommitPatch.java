@@ -4,8 +4,7 @@ import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.history.CommitObject;
-import io.revtree.merge.MergeSettings;
-import io.revtree.merge.ThreeWayMerge;
+import io.revtree.secrets.SecretMerge;
 import io.revtree.tree.HiddenChildren;
 import io.revtree.tree.Tree;
 import java.util.List;
@@ -51,8 +50,8 @@ public final class CommitPatch {
      * @param decide called for each place where the tree has another value than the commit found there
      * @throws io.revtree.MergeConflictException if conflicts are left
      */
-    public Tree applyTo(Tree head, MergeSettings settings, Function<Conflict, MergeChoice> decide) {
-        Tree merged = ThreeWayMerge.of(List.of(before), head, after.in(head.context()), settings, decide)
+    public Tree applyTo(Tree head, SecretMerge merger, Function<Conflict, MergeChoice> decide) {
+        Tree merged = merger.of(List.of(before), head, after.in(head.context()), decide)
                 .orThrow();
         return HiddenChildren.refuse(head, merged, after.context());
     }

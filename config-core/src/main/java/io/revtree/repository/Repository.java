@@ -1,7 +1,9 @@
 package io.revtree.repository;
 
+import io.revtree.ConfigChange;
 import io.revtree.CorruptObjectException;
 import io.revtree.DeletedBranch;
+import io.revtree.Keyring;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
@@ -26,6 +28,11 @@ import io.revtree.refs.RevisionParser;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.schema.TreeSchema;
+import io.revtree.secrets.EditSealer;
+import io.revtree.secrets.Sealing;
+import io.revtree.secrets.SecretBook;
+import io.revtree.secrets.SecretMerge;
+import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreLimits;
@@ -60,6 +67,7 @@ public final class Repository {
     private final Schemas schemas;
     private final RefLifecycle refs;
     private final Checks checks;
+    private final SecretBook secrets;
     private final StoreMeta meta;
     private final byte @Nullable [] openedHead;
     private volatile int formatVersion;
@@ -98,6 +106,7 @@ public final class Repository {
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
         this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::forRules));
+        this.secrets = new SecretBook(schemas::read, contexts::forRules, checks.rules()::of);
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
         this.openedHead = openedHead;
@@ -377,7 +386,7 @@ public final class Repository {
      * @param stored returns the newest tree of the branch that is in the store
      */
     public Gate newGate(TimeLimit timeLimit, Supplier<Tree> stored) {
-        return new Gate(checks, timeLimit, meta.storeId(), contexts::linked, stored);
+        return new Gate(checks, secrets, timeLimit, meta.storeId(), contexts::linked, stored);
     }
 
     public Commits commits() {
@@ -388,9 +397,31 @@ public final class Repository {
         return settings;
     }
 
-    /** Returns the ways to merge for a commit on a head that links a schema. */
-    public MergeSettings mergeSettings(BlobId schema) {
-        return new MergeSettings(settings().mergePolicy(), schemas().effective(schema));
+    /**
+     * Returns the way in which a commit merges trees.
+     *
+     * @param schema the schema that its parent links
+     * @param keyring the keys that may compare secrets; null for none
+     */
+    public SecretMerge merger(BlobId schema, @Nullable Keyring keyring) {
+        MergeSettings ways = new MergeSettings(settings.mergePolicy(), schemas.effective(schema));
+        return new SecretMerge(ways, secrets.of(schemas.next(schema)), keyring);
+    }
+
+    /** Returns the secrets of the schemas that commits link. */
+    public SecretBook secrets() {
+        return secrets;
+    }
+
+    /** Returns the filter that seals the edits of a commit whose parent links a schema; null if there are no secrets. */
+    public @Nullable EditSealer sealer(BlobId schema, Sealing sealing) {
+        TreeSecrets found = secrets.of(schemas.next(schema));
+        return found == null ? null : new EditSealer(found, sealing);
+    }
+
+    /** Returns the changes that a preview shows for a commit whose parent links a schema. */
+    public List<ConfigChange> previewed(BlobId schema, Tree before, Tree after) {
+        return secrets.changesWithoutPlain(schemas.next(schema), before, after);
     }
 
     /** Returns the context for the schema with which the tree was opened. */

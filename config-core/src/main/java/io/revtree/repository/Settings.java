@@ -1,6 +1,7 @@
 package io.revtree.repository;
 
 import io.revtree.ConfigObserver;
+import io.revtree.Keyring;
 import io.revtree.MergePolicy;
 import io.revtree.gate.Check;
 import io.revtree.gate.Checks;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param executor runs the calls of listeners; null for threads of the root
  * @param observer the observers of the root
  * @param checks the checks of every commit, in order
+ * @param keyring the private keys of the secrets; null for none
  * @param rules where chunks end; only for a new tree
  * @param compress whether new objects are compressed; only for a new tree
  * @param formatVersion the version of the format; only for a new tree
@@ -51,6 +53,7 @@ public record Settings(
         @Nullable Executor executor,
         ObserverList observer,
         List<Check> checks,
+        @Nullable Keyring keyring,
         ChunkRules rules,
         boolean compress,
         int formatVersion) {
@@ -79,6 +82,7 @@ public record Settings(
                 null,
                 ObserverList.EMPTY,
                 List.of(),
+                null,
                 ChunkRules.DEFAULT,
                 false,
                 StoreMeta.VERSION_NEWEST);
@@ -154,6 +158,10 @@ public record Settings(
         return new Checks(treeRules, checks, hookTimeout);
     }
 
+    public Settings withKeyring(Keyring keys) {
+        return with(copy -> copy.keyring = keys);
+    }
+
     public Settings withRules(ChunkRules other) {
         return with(copy -> copy.rules = other);
     }
@@ -202,6 +210,7 @@ public record Settings(
         private @Nullable Executor executor;
         private ObserverList observer;
         private List<Check> checks;
+        private @Nullable Keyring keyring;
         private ChunkRules rules;
         private boolean compress;
         private int formatVersion;
@@ -220,6 +229,7 @@ public record Settings(
             executor = from.executor;
             observer = from.observer;
             checks = from.checks;
+            keyring = from.keyring;
             rules = from.rules;
             compress = from.compress;
             formatVersion = from.formatVersion;
@@ -240,6 +250,7 @@ public record Settings(
                     executor,
                     observer,
                     checks,
+                    keyring,
                     rules,
                     compress,
                     formatVersion);

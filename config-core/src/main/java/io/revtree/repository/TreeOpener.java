@@ -8,6 +8,7 @@ import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
 import io.revtree.gate.Candidate;
 import io.revtree.gate.RuleBook;
+import io.revtree.gate.SecretCheck;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.PruneRetry;
@@ -25,6 +26,8 @@ import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.WriterQueueRef;
 import io.revtree.schema.TreeSchema;
+import io.revtree.secrets.SecretBook;
+import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
@@ -208,16 +211,23 @@ public final class TreeOpener {
     private StoreMeta firstCommit(
             TreeSchema schema, BlobId schemaId, Message initial, TransactionId transaction, ObjectBatch batch) {
         ChunkRules rules = settings.rules();
-        Tree tree =
-                Tree.of(new TreeContext(schema.root(), reader, rules), initial).seal();
-        tree.collectNew(null, batch);
+        TreeContext context = new TreeContext(schema.root(), reader, rules);
+        RuleBook ruleBook = new RuleBook(id -> schema, id -> context);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
-        settings.allChecks(new RuleBook(id -> schema, id -> tree.context()))
+        Tree given = Tree.of(context, initial).seal();
+        Tree empty = given.emptied();
+        TreeSecrets secrets = new SecretBook(id -> schema, id -> context, ruleBook::of).of(schemaId);
+        SecretCheck.Result sealed = secrets == null
+                ? new SecretCheck.Result(given, List.of())
+                : new SecretCheck(secrets, info.sealing(), info.leniency()).of(schema, empty, given, empty);
+        Tree tree = sealed.tree();
+        settings.allChecks(ruleBook)
                 .of(
-                        new Candidate(settings.branch(), info, tree.emptied(), tree, null, schemaId, true),
-                        tree::emptied,
+                        new Candidate(settings.branch(), info, empty, tree, null, schemaId, true, sealed.violations()),
+                        () -> empty,
                         TimeLimit::alone)
                 .refuseAny();
+        tree.collectNew(null, batch);
         long now = CommitObject.micros(settings.clock().instant());
         CommitObject commit = CommitObject.write(tree.id(), schemaId, List.of(), 0, now, info, null, batch);
         return new StoreMeta(

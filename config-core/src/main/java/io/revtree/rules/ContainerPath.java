@@ -4,6 +4,7 @@ import io.revtree.InvalidPathException;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
+import io.revtree.walk.NodePlace;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

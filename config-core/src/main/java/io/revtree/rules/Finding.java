@@ -10,6 +10,7 @@ import io.revtree.schema.ChildField;
 import io.revtree.tree.Node;
 import io.revtree.value.NestedValue;
 import io.revtree.value.ValueTypes;
+import io.revtree.walk.NodePlace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -7,17 +7,15 @@ import io.revtree.ConfigPath;
 import io.revtree.DuplicateKeyException;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
-import io.revtree.SchemaMismatchException;
 import io.revtree.TypeMismatchException;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
-import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
-import io.revtree.tree.Container;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.value.NestedValue;
 import io.revtree.value.ValueTypes;
+import io.revtree.walk.NodePlace;
 import io.revtree.wire.Canonical;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -27,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,37 +153,8 @@ public final class Move {
         Node root = tree.root();
         for (Map.Entry<NodePlace, Message> edit : edited.entrySet()) {
             NodePlace place = edit.getKey();
-            root = change(root, place, newKey(place), node -> node.withOwn(newOwn(place)));
+            root = place.changedIn(root, newKey(place), node -> node.withOwn(newOwn(place)));
         }
         return tree.withRoot(root);
-    }
-
-    /** Returns the root with the node at a place changed, and stored under a key. */
-    private static Node change(Node root, NodePlace place, @Nullable Key newKey, UnaryOperator<Node> change) {
-        if (place.isRoot()) {
-            return change.apply(root);
-        }
-        return change(root, place.parent(), place.parent().key(), owner -> {
-            ChildField field = owner.type().child(place.field().number());
-            if (field == null) {
-                throw new SchemaMismatchException("a reference is at or below " + place
-                        + ", which the program's schema lacks; use a newer program, or revtree mv");
-            }
-            Key key = place.key();
-            if (key == null || newKey == null) {
-                return owner.with(field, change.apply(Objects.requireNonNull(owner.single(field))));
-            }
-            Container container = owner.containerOrEmpty(field);
-            Node child = change.apply(Objects.requireNonNull(container.get(key)));
-            if (newKey.equals(key)) {
-                return owner.with(field, container.replace(key, child, null));
-            }
-            if (container.get(newKey) != null) {
-                throw new DuplicateKeyException(
-                        place.parent().child(place.field(), newKey).toString(),
-                        "is there already; choose another key, or remove it first");
-            }
-            return owner.with(field, container.remove(key, null).insert(newKey, child, null));
-        });
     }
 }

@@ -5,6 +5,8 @@ import io.revtree.FieldPath;
 import io.revtree.collection.SipHash;
 import io.revtree.tree.Tree;
 import io.revtree.value.ValueTypes;
+import io.revtree.walk.MarkedFields;
+import io.revtree.walk.NodePlace;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;

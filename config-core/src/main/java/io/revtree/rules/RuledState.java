@@ -3,6 +3,7 @@ package io.revtree.rules;
 import io.revtree.ConfigPath;
 import io.revtree.Reference;
 import io.revtree.Violations;
+import io.revtree.walk.NodePlace;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

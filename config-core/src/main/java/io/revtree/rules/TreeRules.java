@@ -3,9 +3,13 @@ package io.revtree.rules;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Violation;
 import io.revtree.schema.TreeSchema;
+import io.revtree.spi.NodeRules;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import io.revtree.value.ValueTypes;
+import io.revtree.walk.NodePair;
+import io.revtree.walk.NodePlace;
+import io.revtree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,6 +95,11 @@ public final class TreeRules {
             compiled = known;
         }
         return known;
+    }
+
+    /** Returns the rules on values that own fields break at a place, as if the node had no children. */
+    public List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
+        return compiled().values().breaches(place, own);
     }
 
     /** Reports all violations of a tree, in path order. */

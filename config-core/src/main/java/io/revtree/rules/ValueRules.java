@@ -8,6 +8,8 @@ import io.revtree.spi.NodeRules;
 import io.revtree.spi.RuleCompiler;
 import io.revtree.tree.Container;
 import io.revtree.tree.Node;
+import io.revtree.walk.NodePair;
+import io.revtree.walk.NodePlace;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +55,12 @@ final class ValueRules {
             breaches.forEach(breach -> out.accept(
                     new Finding(pair.place(), node, breach.field(), breach.rule(), breach.message(), breach.values())));
         }
+    }
+
+    /** Returns the rules that own fields break at a place, as if the node had no children. */
+    List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
+        NodeRules rules = byType.get(place.type().fullName());
+        return rules == null || isIgnored(place) ? List.of() : rules.check(own, number -> 0);
     }
 
     private static boolean keepsCounts(NodeRules rules, NodePair pair) {

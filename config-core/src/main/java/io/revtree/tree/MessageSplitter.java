@@ -33,8 +33,10 @@ final class MessageSplitter {
 
     private final TreeContext context;
     private final boolean strict;
+    private final @Nullable FieldFilter filter;
 
-    MessageSplitter(TreeContext context, boolean strict) {
+    MessageSplitter(TreeContext context, boolean strict, @Nullable FieldFilter filter) {
+        this.filter = filter;
         this.context = context;
         this.strict = strict;
     }
@@ -109,6 +111,13 @@ final class MessageSplitter {
                 at.toString());
     }
 
+    /** Returns the new fields of a node after they have passed the filter. */
+    byte[] admitted(Node node, byte[] own, ConfigPath at) {
+        return filter == null || node.ownEquals(own)
+                ? own
+                : bounded(filter.admit(context.rootType(), at, node.own(), own), at);
+    }
+
     /** Refuses a change of READ_ONLY fields of an existing node, if strict. */
     void checkReadOnly(Node node, byte[] own, ConfigPath at) {
         if (!strict) {
@@ -130,6 +139,19 @@ final class MessageSplitter {
         return node(type, message.getDescriptorForType(), split(type, message, at), existing, at);
     }
 
+    /** Returns the node for a message that is added to a container. */
+    Node added(ChildField field, Container container, Message message, ConfigPath within) {
+        Canonical.Split split = split(field.type(), message, within);
+        ConfigPath at = within;
+        if (filter != null) { // only a filter needs the child's own path
+            Key key = field.form() == ChildField.Form.LISTED
+                    ? Key.ofPosition((int) container.size())
+                    : field.key().keyOf(split.own(), within.toString());
+            at = within.with(field.key().format(key));
+        }
+        return node(field.type(), message.getDescriptorForType(), split, null, at);
+    }
+
     private Node node(NodeType type, Descriptor given, byte[] wire, @Nullable Node existing, ConfigPath at) {
         return node(type, given, split(type, given, wire, at), existing, at);
     }
@@ -140,7 +162,7 @@ final class MessageSplitter {
         if (existing == null) {
             existing = context.unset(type);
         }
-        own = updated(existing, given, own);
+        own = admitted(existing, updated(existing, given, own), at);
         Node node = existing;
         if (!existing.ownEquals(own)) {
             if (present) {

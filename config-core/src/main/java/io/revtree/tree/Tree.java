@@ -26,6 +26,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,20 @@ public final class Tree {
     /** The editor that may change in place the nodes that it created, or null for nobody. */
     private final @Nullable EditOwner owner;
 
+    /** Null unless an edit is running in {@link #edited}. */
+    private final @Nullable FieldFilter filter;
+
     private Tree(TreeContext context, Node root, @Nullable BlobId schema, @Nullable EditOwner owner) {
+        this(context, root, schema, owner, null);
+    }
+
+    private Tree(
+            TreeContext context,
+            Node root,
+            @Nullable BlobId schema,
+            @Nullable EditOwner owner,
+            @Nullable FieldFilter filter) {
+        this.filter = filter;
         this.context = context;
         this.root = root;
         this.schema = schema;
@@ -56,7 +70,7 @@ public final class Tree {
 
     /** Creates an unsealed tree from a message with its children. */
     public static Tree of(TreeContext context, Message message) {
-        Node root = new MessageSplitter(context, false).node(context.rootType(), message, null, ConfigPath.ROOT);
+        Node root = new MessageSplitter(context, false, null).node(context.rootType(), message, null, ConfigPath.ROOT);
         return new Tree(context, root, null, null);
     }
 
@@ -157,28 +171,42 @@ public final class Tree {
 
     // Edits
 
+    /**
+     * Returns the result of an edit whose messages pass a filter; this tree if nothing changes.
+     *
+     * @param through null for no filter
+     */
+    public Tree edited(@Nullable FieldFilter through, UnaryOperator<Tree> edit) {
+        if (through == null) {
+            return edit.apply(this);
+        }
+        Tree after = edit.apply(new Tree(context, root, schema, owner, through));
+        return after.root == root ? this : new Tree(after.context, after.root, after.schema, after.owner);
+    }
+
     public Tree update(ConfigPath path, Message message, boolean strict) {
         return withRoot(DamageLocation.at(
-                path, () -> new TreeEdit(keepingSchema(), path, strict, owner).update(root, message)));
+                path, () -> new TreeEdit(keepingSchema(), path, strict, owner, filter).update(root, message)));
     }
 
     public Tree update(ConfigPath path, Message message, FieldMask mask, boolean strict) {
         return withRoot(DamageLocation.at(
-                path, () -> new TreeEdit(keepingSchema(), path, strict, owner).update(root, message, mask)));
+                path, () -> new TreeEdit(keepingSchema(), path, strict, owner, filter).update(root, message, mask)));
     }
 
     public Tree add(ConfigPath container, Message message) {
         return withRoot(DamageLocation.at(
-                container, () -> new TreeEdit(keepingSchema(), container, false, owner).add(root, message)));
+                container, () -> new TreeEdit(keepingSchema(), container, false, owner, filter).add(root, message)));
     }
 
     public Tree put(ConfigPath path, Message message, boolean strict) {
-        return withRoot(
-                DamageLocation.at(path, () -> new TreeEdit(keepingSchema(), path, strict, owner).put(root, message)));
+        return withRoot(DamageLocation.at(
+                path, () -> new TreeEdit(keepingSchema(), path, strict, owner, filter).put(root, message)));
     }
 
     public Tree remove(ConfigPath path) {
-        return withRoot(DamageLocation.at(path, () -> new TreeEdit(keepingSchema(), path, false, owner).remove(root)));
+        return withRoot(
+                DamageLocation.at(path, () -> new TreeEdit(keepingSchema(), path, false, owner, filter).remove(root)));
     }
 
     /** Restores a node or a container to its state in another tree. */
@@ -196,7 +224,7 @@ public final class Tree {
     public Tree restore(ConfigPath path, Tree stored, List<Tree> between) {
         Tree other = stored.in(context);
         return withRoot(DamageLocation.at(path, () -> {
-            TreeEdit edit = new TreeEdit(keepingSchema(), path, false, owner);
+            TreeEdit edit = new TreeEdit(keepingSchema(), path, false, owner, filter);
             if (!isInList(path)) {
                 return edit.restore(root, other.root);
             }
@@ -214,7 +242,7 @@ public final class Tree {
 
     /** Returns this tree with another root, or this tree itself if the root is the same. */
     public Tree withRoot(Node next) {
-        return next == root ? this : new Tree(context, next, schema, owner);
+        return next == root ? this : new Tree(context, next, schema, owner, filter);
     }
 
     /**
@@ -452,8 +480,8 @@ public final class Tree {
     }
 
     /** Returns the matching nodes that follow a path in the order of {@link #find}, without reading those before it. */
-    public Stream<FoundNode> findAfter(PathPattern pattern, ConfigPath after) {
-        return stream(new PatternSearch(root, pattern, null, spelled(after)));
+    public Stream<FoundNode> findAfter(PathPattern pattern, ConfigPath after, @Nullable ReadHooks readHooks) {
+        return stream(new PatternSearch(root, pattern, readHooks, spelled(after)));
     }
 
     /** Returns the matching nodes in one container and below them. The cost follows that container. */

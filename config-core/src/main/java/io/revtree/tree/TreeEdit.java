@@ -40,11 +40,16 @@ final class TreeEdit {
     /** The remedy if a node above the edited place is missing; empty if the edit needs the place itself to exist. */
     private String remedy = "";
 
-    TreeEdit(TreeContext context, ConfigPath path, boolean strict, @Nullable EditOwner editOwner) {
+    TreeEdit(
+            TreeContext context,
+            ConfigPath path,
+            boolean strict,
+            @Nullable EditOwner editOwner,
+            @Nullable FieldFilter filter) {
         this.context = context;
         this.editOwner = editOwner;
         this.route = ResolvedPath.of(context.rootType(), path);
-        this.splitter = new MessageSplitter(context, strict);
+        this.splitter = new MessageSplitter(context, strict, filter);
     }
 
     Node update(Node root, Message message) {
@@ -63,7 +68,8 @@ final class TreeEdit {
                 node -> owned(node, splitter.updated(node, message.getDescriptorForType(), own, mask, route.path())));
     }
 
-    private Node owned(Node node, byte[] own) {
+    private Node owned(Node node, byte[] given) {
+        byte[] own = splitter.admitted(node, given, route.path());
         if (node.ownEquals(own)) {
             return node;
         }
@@ -101,7 +107,7 @@ final class TreeEdit {
         remedy = "; add that node first";
         return change(root, route.length(), owner -> {
             Container container = owner.containerOrEmpty(field);
-            Node child = splitter.node(field.type(), message, null, route.path());
+            Node child = splitter.added(field, container, message, route.path());
             if (field.form() == ChildField.Form.LISTED) {
                 return owner.with(field, container.insert(nextPosition(container), child, editOwner));
             }

@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
+import io.revtree.Keyring;
 import io.revtree.PreparedCommit;
 import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
@@ -23,15 +24,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writer of commits that are made anew on each head, so that they never conflict with other writers. Thread-safe.
  *
  * @param repository the open tree
  * @param branch the branch to commit to
+ * @param keyring the private keys that the commits may use; null for none
  * @param infos returns the transaction, author, message and expected change of a new commit, given its default message
  */
-public record BranchWriter(Repository repository, Branch branch, Function<String, CommitInfo> infos) {
+public record BranchWriter(
+        Repository repository, Branch branch, @Nullable Keyring keyring, Function<String, CommitInfo> infos) {
 
     /** Commits an edit. In a before hook of the branch, the edit joins the commit that the hook was called for. */
     public void edit(Supplier<String> message, UnaryOperator<Tree> edit) {
@@ -95,12 +99,25 @@ public record BranchWriter(Repository repository, Branch branch, Function<String
     }
 
     private Draft change(String message, UnaryOperator<Tree> edit) {
-        return commit(message, head -> new BranchUpdate.Change(edit.apply(head.tree())));
+        checkMayCommit();
+        CommitInfo info = infos.apply(message);
+        CommitAttempt attempt = head -> new BranchUpdate.Change(
+                head.tree().edited(repository.sealer(head.commit().schema(), info.sealing()), edit));
+        return HookedAttempt.commit(branch, info, attempt, null);
     }
 
     Draft commit(String message, CommitAttempt attempt) {
         checkMayCommit();
         return HookedAttempt.commit(branch, infos.apply(message), attempt, null);
+    }
+
+    /** Returns this writer for commits that take another one back. */
+    BranchWriter takingBack() {
+        return new BranchWriter(repository, branch, keyring, message -> {
+            CommitInfo info = infos.apply(message);
+            info.sealing().admitRetiredKeys();
+            return info;
+        });
     }
 
     /** Throws if the root is closed, or if this thread runs code of the user that a commit waits for. */

@@ -9,8 +9,8 @@ import io.revtree.commit.BranchUpdate;
 import io.revtree.commit.CommitAttempt;
 import io.revtree.commit.HookedAttempt;
 import io.revtree.merge.ThreeWayMerge;
+import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
-import io.revtree.tree.TreeDiff;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Function;
@@ -47,8 +47,12 @@ final class ConflictDecider implements Function<Conflict, MergeChoice> {
         }
         // With conflicts there would be no commit, which hooks and checks could see.
         Tree next = update.tree().seal();
+        BlobId schema = update instanceof BranchUpdate.Merge merge && merge.schema() != null
+                ? merge.schema()
+                : head.commit().schema();
         return new ConfigPreview(
-                TreeDiff.changes(head.tree().in(next.context()), next), ThreeWayMerge.inPathOrder(left, next));
+                writer.repository().previewed(schema, head.tree().in(next.context()), next),
+                ThreeWayMerge.inPathOrder(left, next));
     }
 
     private MergeChoice decideOrList(Conflict conflict, Set<Conflict> left) {

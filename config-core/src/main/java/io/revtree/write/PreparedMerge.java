@@ -35,13 +35,15 @@ public final class PreparedMerge implements PreparedCommit {
         repository.refs().checkKept(source);
         return repository.reading(
                 source,
-                () -> decider.preview(message, decide -> new BranchMerge(repository, writer.branch(), source, decide)));
+                () -> decider.preview(
+                        message,
+                        decide -> new BranchMerge(repository, writer.branch(), source, writer.keyring(), decide)));
     }
 
     @Override
     public CommitOutcome submit() {
         writer.checkMayCommit();
-        try (PinnedMerge merge = new PinnedMerge(repository, writer.branch(), source, decider)) {
+        try (PinnedMerge merge = new PinnedMerge(repository, writer.branch(), source, writer.keyring(), decider)) {
             return writer.branch()
                     .hooks()
                     .callingFunctions(() -> writer.commit(message, merge.prepare()))

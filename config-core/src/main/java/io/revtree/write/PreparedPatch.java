@@ -37,7 +37,7 @@ public final class PreparedPatch implements PreparedCommit {
     public static PreparedPatch revert(BranchWriter writer, String revision, Function<Conflict, MergeChoice> decide) {
         CommitObject source = writer.repository().find(revision);
         CommitPatch patch = CommitPatch.of(writer.repository(), source).reversed();
-        return new PreparedPatch(writer, source, patch, "revert " + revision, decide);
+        return new PreparedPatch(writer.takingBack(), source, patch, "revert " + revision, decide);
     }
 
     /** Prepares to apply the change of a commit, with its message. */
@@ -65,6 +65,6 @@ public final class PreparedPatch implements PreparedCommit {
 
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
         return head -> new BranchUpdate.Change(patch.applyTo(
-                head.tree(), writer.repository().mergeSettings(head.commit().schema()), decide));
+                head.tree(), writer.repository().merger(head.commit().schema(), writer.keyring()), decide));
     }
 }

@@ -7,10 +7,13 @@ import io.revtree.commit.BranchHead;
 import io.revtree.repository.Repository;
 import io.revtree.rules.Move;
 import io.revtree.rules.RuledState;
+import io.revtree.secrets.EditSealer;
 import io.revtree.store.BlobId;
+import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The changes of keys in one transaction. A merge sees them as removals and additions, and would miss some conflicts. */
 public final class TransactionMoves {
@@ -25,10 +28,14 @@ public final class TransactionMoves {
         this.branch = branch;
     }
 
-    /** Returns a tree in which a node has another key, and all references to it follow. */
-    public Tree add(Tree tree, ConfigPath from, ConfigPath to) {
+    /** Returns a tree in which a node has another key, and all references to it follow, as do its secrets. */
+    public Tree add(Tree tree, ConfigPath from, ConfigPath to, @Nullable FieldFilter filter) {
         Move move = ruled(tree).moving(from, to);
-        Tree after = move.applyTo(tree.seal());
+        Tree before = tree.seal();
+        Tree after = move.applyTo(before);
+        if (filter instanceof EditSealer sealer) {
+            after = sealer.moved(before, after.seal());
+        }
         vacated.addAll(move.vacated());
         return after;
     }

@@ -1,4 +1,4 @@
-package io.revtree.rules;
+package io.revtree.walk;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The fields of a schema that have one option, and the search for their values in a node, at any depth. The search
  * enters only fields that can lead to one of them. Thread-safe.
  */
-final class MarkedFields {
+public final class MarkedFields {
 
     private static final String ANY = "google.protobuf.Any";
 
@@ -33,20 +33,20 @@ final class MarkedFields {
      * @param field the marked field
      * @param text the value as a key would be written, without escapes
      */
-    record Value(FieldPath path, FieldDescriptor field, String text) {}
+    public record Value(FieldPath path, FieldDescriptor field, String text) {}
 
     private final NodeType root;
     private final Set<String> names;
     private final Map<Descriptor, List<FieldDescriptor>> searched = new ConcurrentHashMap<>();
 
     /** @param names the full names of the fields */
-    MarkedFields(NodeType root, Set<String> names) {
+    public MarkedFields(NodeType root, Set<String> names) {
         this.root = root;
         this.names = Set.copyOf(names);
     }
 
     /** Returns whether nodes of a type can have such values, perhaps only in an Any. */
-    boolean canBeIn(NodeType type) {
+    public boolean canBeIn(NodeType type) {
         if (!names.isEmpty()) {
             for (FieldDescriptor field : searched(type.descriptor())) {
                 if (isOwn(type, field)) {
@@ -62,7 +62,7 @@ final class MarkedFields {
      *
      * @param isAnyIncluded true to count all of them for a type that has an Any
      */
-    Set<String> namesIn(NodeType type, boolean isAnyIncluded) {
+    public Set<String> namesIn(NodeType type, boolean isAnyIncluded) {
         Set<String> found = new HashSet<>();
         for (FieldDescriptor field : reachable(type.descriptor().getFields(), own -> isOwn(type, own))) {
             if (names.contains(field.getFullName())) {
@@ -75,7 +75,7 @@ final class MarkedFields {
     }
 
     /** Returns the values in the own fields of a node; none for null. */
-    List<Value> in(@Nullable Node node) {
+    public List<Value> in(@Nullable Node node) {
         if (node == null || !canBeIn(node.type())) {
             return List.of();
         }
@@ -85,7 +85,7 @@ final class MarkedFields {
     }
 
     /** Returns whether a change leaves all values of the node as they are; false in doubt. */
-    boolean areKept(NodePair pair) {
+    public boolean areKept(NodePair pair) {
         Node before = pair.before();
         Node after = pair.after();
         if (before == null || after == null) {
@@ -175,7 +175,7 @@ final class MarkedFields {
     }
 
     /** Returns the fields of a message that are marked, or can lead to a marked one. */
-    List<FieldDescriptor> searched(Descriptor type) {
+    public List<FieldDescriptor> searched(Descriptor type) {
         List<FieldDescriptor> known = searched.get(type);
         return known != null
                 ? known

@@ -1,4 +1,4 @@
-package io.revtree.rules;
+package io.revtree.walk;
 
 import java.util.Iterator;
 import java.util.Spliterator;
@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Streams that compute one element at a time. {@link Stream#flatMap} buffers each inner stream for an iterator. */
-final class LazyStreams {
+public final class LazyStreams {
 
     private LazyStreams() {}
 
-    static <T> Stream<T> of(Iterator<T> elements) {
+    public static <T> Stream<T> of(Iterator<T> elements) {
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(elements, Spliterator.ORDERED), false);
     }
 
-    static <T, R> Stream<R> flatMap(Stream<T> outer, Function<T, Stream<R>> inner) {
+    public static <T, R> Stream<R> flatMap(Stream<T> outer, Function<T, Stream<R>> inner) {
         Spliterator<T> parts = outer.spliterator();
         return StreamSupport.stream(
                 new Spliterators.AbstractSpliterator<R>(Long.MAX_VALUE, Spliterator.ORDERED) {

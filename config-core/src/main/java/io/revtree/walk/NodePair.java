@@ -1,4 +1,4 @@
-package io.revtree.rules;
+package io.revtree.walk;
 
 import io.revtree.tree.Node;
 import org.jspecify.annotations.Nullable;
@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param before null if the node is added
  * @param after null if the node is removed
  */
-record NodePair(
+public record NodePair(
         NodePlace place, @Nullable Node before, @Nullable Node after) {
 
-    NodePair reversed() {
+    public NodePair reversed() {
         return new NodePair(place, after, before);
     }
 
     /** Returns whether the states differ only in their children. */
-    boolean keepsOwn() {
+    public boolean keepsOwn() {
         return before != null && after != null && before.ownEquals(after);
     }
 }

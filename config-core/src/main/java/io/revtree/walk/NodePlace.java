@@ -1,6 +1,8 @@
-package io.revtree.rules;
+package io.revtree.walk;
 
 import io.revtree.ConfigPath;
+import io.revtree.DuplicateKeyException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
@@ -9,13 +11,14 @@ import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The place of a node, whether it exists or not, as a step from the place of its parent. Siblings share the parent, and
  * a path is only printed on request, so an index can hold millions of places. Immutable.
  */
-final class NodePlace implements Comparable<NodePlace> {
+public final class NodePlace implements Comparable<NodePlace> {
 
     private final @Nullable NodePlace parent;
     private final @Nullable ChildField field;
@@ -32,14 +35,19 @@ final class NodePlace implements Comparable<NodePlace> {
         this.depth = parent == null ? 0 : parent.depth + 1;
     }
 
-    static NodePlace root(NodeType type) {
+    public static NodePlace root(NodeType type) {
         return new NodePlace(null, null, null, type);
     }
 
     /** Returns the place of a node; throws as a read does if the schema has no node at that path. */
-    static NodePlace of(Tree tree, ConfigPath path) {
+    public static NodePlace of(Tree tree, ConfigPath path) {
         Node unused = tree.findOrDefault(path);
-        NodePlace place = root(tree.context().rootType());
+        return of(tree.context().rootType(), path);
+    }
+
+    /** Returns the place for a path that is known to name a node. */
+    public static NodePlace of(NodeType root, ConfigPath path) {
+        NodePlace place = root(root);
         for (var segments = path.segments().iterator(); segments.hasNext(); ) {
             ChildField field = Objects.requireNonNull(place.type.child(segments.next()));
             place = place.child(field, field.isContainer() ? field.key().parse(segments.next()) : null);
@@ -47,55 +55,52 @@ final class NodePlace implements Comparable<NodePlace> {
         return place;
     }
 
-    /** @param key null for a single child */
-    NodePlace child(ChildField field, @Nullable Key key) {
+    /** Returns the place of a child; the key is null for a single one. */
+    public NodePlace child(ChildField field, @Nullable Key key) {
         return new NodePlace(this, field, key, field.type());
     }
 
-    boolean isRoot() {
+    public boolean isRoot() {
         return parent == null;
     }
 
-    NodePlace parent() {
+    public NodePlace parent() {
         return Objects.requireNonNull(parent);
     }
 
     /** Returns the field of the parent that holds the node. */
-    ChildField field() {
+    public ChildField field() {
         return Objects.requireNonNull(field);
     }
 
     /** Returns the key or the position in a container; null for the root and for a single child. */
-    @Nullable
-    Key key() {
+    public @Nullable Key key() {
         return key;
     }
 
-    boolean hasKey() {
+    public boolean hasKey() {
         return field != null && field.form() == ChildField.Form.KEYED;
     }
 
-    boolean hasPosition() {
+    public boolean hasPosition() {
         return key != null && !hasKey();
     }
 
-    NodeType type() {
+    public NodeType type() {
         return type;
     }
 
-    int depth() {
+    public int depth() {
         return depth;
     }
 
     /** Returns the child of a container that is this node or nearest above it; null if there is none. */
-    @Nullable
-    NodePlace member() {
+    public @Nullable NodePlace member() {
         return key != null ? this : parent == null ? null : parent.member();
     }
 
     /** Returns the node of a tree with the same types; null if it does not exist. */
-    @Nullable
-    Node in(Tree tree) {
+    public @Nullable Node in(Tree tree) {
         if (parent == null) {
             return tree.root();
         }
@@ -107,13 +112,60 @@ final class NodePlace implements Comparable<NodePlace> {
         return container == null ? null : container.get(key);
     }
 
+    /** Returns this place by the types of another version of the schema; null if that lacks a field on the way. */
+    public @Nullable NodePlace typedBy(NodeType root) {
+        if (parent == null) {
+            return type == root ? this : root(root);
+        }
+        NodePlace above = parent.typedBy(root);
+        ChildField same = above == null ? null : above.type.child(field().number());
+        if (same == field) {
+            return this;
+        }
+        return above == null || same == null ? null : above.child(same, key);
+    }
+
+    /**
+     * Returns a root in which the existing node at this place is changed.
+     *
+     * @param root a root with the types of any version of the schema
+     * @param newKey the key under which the node is stored
+     * @throws DuplicateKeyException if another node has the new key
+     */
+    public Node changedIn(Node root, @Nullable Key newKey, UnaryOperator<Node> change) {
+        if (parent == null) {
+            return change.apply(root);
+        }
+        return parent.changedIn(root, parent.key, owner -> {
+            ChildField own = owner.type().child(field().number());
+            if (own == null) {
+                throw new SchemaMismatchException("this commit must also change " + this
+                        + ", which the program's schema lacks; use a newer program, or the shell");
+            }
+            if (key == null || newKey == null) {
+                return owner.with(own, change.apply(Objects.requireNonNull(owner.single(own))));
+            }
+            Container container = owner.containerOrEmpty(own);
+            Node child = change.apply(Objects.requireNonNull(container.get(key)));
+            if (newKey.equals(key)) {
+                return owner.with(own, container.replace(key, child, null));
+            }
+            if (container.get(newKey) != null) {
+                throw new DuplicateKeyException(
+                        parent().child(field(), newKey).toString(),
+                        "is there already; choose another key, or remove it first");
+            }
+            return owner.with(own, container.remove(key, null).insert(newKey, child, null));
+        });
+    }
+
     /** Returns the path of one of the node's child fields. */
-    String pathOf(ChildField child) {
+    public String pathOf(ChildField child) {
         return (parent == null ? "/" : toString() + "/") + child.name();
     }
 
     /** Returns the path with {@code *} instead of the keys or positions of some nodes on the way. */
-    String pattern(Predicate<NodePlace> isWild) {
+    public String pattern(Predicate<NodePlace> isWild) {
         if (parent == null) {
             return "";
         }

@@ -1,4 +1,4 @@
-package io.revtree.rules;
+package io.revtree.walk;
 
 import io.revtree.prolly.Difference;
 import io.revtree.schema.ChildField;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * A walk over the nodes of some types that differ between two sealed trees. It skips equal subtrees, and fields that
  * cannot lead to those types. Immutable.
  */
-final class NodeWalk {
+public final class NodeWalk {
 
     private final NodePlace root;
     private final Set<NodeType> wanted = new HashSet<>();
     private final Map<NodeType, List<ChildField>> entered = new HashMap<>();
 
-    NodeWalk(NodeType rootType, Predicate<NodeType> isWanted) {
+    public NodeWalk(NodeType rootType, Predicate<NodeType> isWanted) {
         this.root = NodePlace.root(rootType);
         List<NodeType> types = typesFrom(rootType);
         types.stream().filter(isWanted).forEach(wanted::add);
@@ -51,7 +51,7 @@ final class NodeWalk {
     }
 
     /** Returns a type of node and all those below it. */
-    static List<NodeType> typesFrom(NodeType top) {
+    public static List<NodeType> typesFrom(NodeType top) {
         List<NodeType> types = new ArrayList<>(List.of(top));
         Set<NodeType> seen = new HashSet<>(types);
         for (int i = 0; i < types.size(); i++) {
@@ -68,12 +68,17 @@ final class NodeWalk {
      *
      * @param before null to pass on all nodes as added
      */
-    void between(@Nullable Tree before, Tree after, Consumer<NodePair> pairs) {
+    public void between(@Nullable Tree before, Tree after, Consumer<NodePair> pairs) {
         below(root, before == null ? null : before.root(), after.root(), pairs);
     }
 
+    /** Passes on a node and those below it as added, in path order. */
+    public void all(NodePlace place, Node node, Consumer<NodePair> pairs) {
+        below(place, null, node, pairs);
+    }
+
     /** Returns the places of a node and of those below it, in path order. The stream is lazy. */
-    Stream<NodePlace> from(NodePlace place, Node node) {
+    public Stream<NodePlace> from(NodePlace place, Node node) {
         return Stream.concat(
                 wanted.contains(place.type()) ? Stream.of(place) : Stream.empty(),
                 LazyStreams.flatMap(
@@ -81,7 +86,7 @@ final class NodeWalk {
     }
 
     /** Returns the places as {@link #from} does, in one child field of a node. */
-    Stream<NodePlace> within(NodePlace place, Node node, ChildField field) {
+    public Stream<NodePlace> within(NodePlace place, Node node, ChildField field) {
         if (field.isContainer()) {
             return LazyStreams.flatMap(
                     LazyStreams.of(node.containerOrEmpty(field).entries(null)),

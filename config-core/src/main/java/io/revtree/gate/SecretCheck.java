@@ -1,0 +1,149 @@
+package io.revtree.gate;
+
+import com.google.protobuf.ByteString;
+import io.revtree.Violation;
+import io.revtree.history.CommitInfo.Leniency;
+import io.revtree.schema.TreeSchema;
+import io.revtree.secrets.EditSealer;
+import io.revtree.secrets.Sealing;
+import io.revtree.secrets.SecretValue;
+import io.revtree.secrets.SecretValue.State;
+import io.revtree.secrets.TreeSecrets;
+import io.revtree.tree.Node;
+import io.revtree.tree.Tree;
+import io.revtree.walk.NodePair;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last look at the secrets of one commit on one head, which no commit avoids. Edits are sealed already. This seals
+ * what comes from history or is newly marked, and finds the texts that must not land. The cost follows the change, unless
+ * the schema changes. Not thread-safe.
+ */
+public final class SecretCheck {
+
+    /**
+     * The tree that may land if there are no violations.
+     *
+     * @param tree sealed, and without a plain secret
+     */
+    public record Result(Tree tree, List<Violation> violations) {}
+
+    private final TreeSecrets secrets;
+    private final Sealing sealing;
+    private final Leniency leniency;
+    private final List<Violation> violations = new ArrayList<>(0);
+    private boolean changesKey;
+    private boolean hadRules;
+    private List<NodePair> replaced = List.of();
+    private @Nullable Set<ByteString> oldValues;
+
+    /** @param secrets those of the schema that the commit links */
+    public SecretCheck(TreeSecrets secrets, Sealing sealing, Leniency leniency) {
+        this.secrets = secrets;
+        this.sealing = sealing;
+        this.leniency = leniency;
+    }
+
+    /**
+     * Seals and checks a commit.
+     *
+     * @param schemaBefore the schema of the head
+     * @param before the tree of the head
+     * @param after the sealed tree of the commit
+     * @param stored a similar tree that is in the store
+     * @throws io.revtree.SecretException if a plain secret cannot be sealed
+     */
+    public Result of(TreeSchema schemaBefore, Tree before, Tree after, Tree stored) {
+        changesKey = !Objects.equals(schemaBefore.sealingKey(), secrets.schema().sealingKey());
+        hadRules = schemaBefore.hasRules();
+        Tree was = before.in(secrets.context(), stored);
+        Tree now = after.in(secrets.context(), stored);
+        // Another schema can make any value a secret, also by a new type for an Any.
+        replaced = schemaBefore == secrets.schema() ? secrets.changes(was, now) : withUnchanged(was, now);
+        Tree sealed = TreeSecrets.withFields(after, replaced, this::admitted);
+        return new Result(sealed, violations);
+    }
+
+    private List<NodePair> withUnchanged(Tree before, Tree after) {
+        List<NodePair> all = new ArrayList<>();
+        secrets.changes(null, after)
+                .forEach(pair -> all.add(new NodePair(pair.place(), pair.place().in(before), pair.after())));
+        secrets.changes(before, after).stream()
+                .filter(pair -> pair.after() == null)
+                .forEach(all::add);
+        return all;
+    }
+
+    private byte[] admitted(NodePair pair, byte[] given) {
+        EditSealer sealer = new EditSealer(secrets, sealing);
+        Node before = pair.before();
+        byte[] own = sealer.sealPlain(pair.place(), before == null ? new byte[0] : before.own(), given, this::isJudged);
+        own = sealer.sealAgain(pair.place(), own, this::needsNewKey);
+        secrets.in(pair.place(), own).forEach(this::check);
+        return own;
+    }
+
+    /** Returns whether a plain value must satisfy its rules. An old violation does not stop the marking of its field. */
+    private boolean isJudged(SecretValue plain) {
+        return !((hadRules || leniency != Leniency.NONE) && isOld(plain));
+    }
+
+    private boolean needsNewKey(SecretValue value) {
+        return value.state(secrets.keyId()) == State.RETIRED
+                && !sealing.isWritten(value)
+                && (changesKey || !isOld(value));
+    }
+
+    private void check(SecretValue value) {
+        if (leniency != Leniency.IGNORE_RULES) {
+            violations.addAll(sealing.violations(value));
+        }
+        String problem = switch (value.state(secrets.keyId())) {
+            case VALID -> null;
+            case PLAIN -> throw new IllegalStateException(value + " was not sealed");
+            case MALFORMED ->
+                isOld(value)
+                        ? null
+                        : "is a sealed text that is cut short or damaged; copy the whole text, or give the plain value";
+            case MOVED ->
+                isOld(value)
+                        ? null
+                        : "was sealed for another node or field; give the plain value, or seal it for this place with revtree seal";
+            case RETIRED -> ofRetired(value);
+        };
+        if (problem != null) {
+            violations.add(value.violation(problem));
+        }
+    }
+
+    private @Nullable String ofRetired(SecretValue value) {
+        if (isOld(value)) {
+            return !changesKey || leniency != Leniency.NONE
+                    ? null
+                    : "must be sealed with the new key, but " + value.whyHidden(sealing.keyring())
+                            + "; if its key is lost, go on with --keep-violations";
+        }
+        String keys = "is sealed with the key " + value.keyId() + ", not with the branch's key "
+                + Objects.toString(secrets.keyId(), "(none)");
+        if (sealing.isWritten(value)) {
+            return keys + "; export the file again, or seal the value anew with revtree seal";
+        }
+        return sealing.admitsRetiredKeys() ? null : keys + ", and " + value.whyHidden(sealing.keyring());
+    }
+
+    /** Returns whether the head has a value at the same place, but perhaps at another position. */
+    private boolean isOld(SecretValue value) {
+        if (oldValues == null) {
+            Set<ByteString> all = new HashSet<>();
+            replaced.forEach(
+                    pair -> secrets.in(pair.place(), pair.before()).forEach(old -> all.add(old.withContext())));
+            oldValues = all;
+        }
+        return oldValues.contains(value.withContext());
+    }
+}

@@ -1,0 +1,66 @@
+package io.revtree.secrets;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.Keyring;
+import io.revtree.SecretException;
+import io.revtree.Violation;
+import io.revtree.schema.ChildField;
+import io.revtree.schema.NodeType;
+import io.revtree.tree.ReadHooks;
+import io.revtree.walk.NodePlace;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives readers the plain values of secrets. It keeps none of them. Thread-safe. */
+public final class Revealer implements ReadHooks {
+
+    private final TreeSecrets secrets;
+    private final NodeType root;
+    private final Keyring keyring;
+    private final Consumer<Violation> spoiled;
+
+    /**
+     * @param root the type of the root in the tree that is read
+     * @param spoiled is told of each secret that stays sealed
+     * @throws SecretException if there are no keys, or they lack that of the schema
+     */
+    public Revealer(TreeSecrets secrets, NodeType root, @Nullable Keyring keyring, Consumer<Violation> spoiled) {
+        if (keyring == null) {
+            throw new SecretException(null, "revealing needs the private key; give the key file, as with --key-file");
+        }
+        String keyId = secrets.keyId();
+        if (keyId != null && keyring.find(keyId) == null) {
+            throw new SecretException(
+                    null,
+                    "the secrets are sealed with the key " + keyId + ", which " + keyring.file()
+                            + " lacks; use the file that has it");
+        }
+        this.secrets = secrets;
+        this.root = root;
+        this.keyring = keyring;
+        this.spoiled = spoiled;
+    }
+
+    @Override
+    public ReadHooks belowSegment(String segment) {
+        return this;
+    }
+
+    @Override
+    public Message seen(Message own, NodeType type, @Nullable ChildField child, Supplier<ConfigPath> path) {
+        byte[] sealed = own.toByteArray();
+        byte[] plain = secrets.replaced(NodePlace.of(root, path.get()), sealed, this::revealed);
+        return plain == sealed ? own : type.parse(plain);
+    }
+
+    private ByteString revealed(SecretValue value) {
+        ByteString plain = value.isSealed() ? value.revealed(keyring) : value.bytes();
+        if (plain == null) {
+            spoiled.accept(value.violation(value.whyHidden(keyring)));
+        }
+        return plain == null ? value.bytes() : plain;
+    }
+}

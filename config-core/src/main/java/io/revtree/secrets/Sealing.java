@@ -1,0 +1,141 @@
+package io.revtree.secrets;
+
+import com.google.protobuf.ByteString;
+import io.revtree.Keyring;
+import io.revtree.SealedText;
+import io.revtree.Violation;
+import io.revtree.spi.NodeRules;
+import io.revtree.tree.Tree;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The memory of one commit about its secrets, from its first edit to the gate. A sealed text does not tell what the gate
+ * must know: whether this commit made it, and which rules its value breaks. Thread-safe.
+ */
+public final class Sealing {
+
+    /** The value that stands for a new secret in a change id. No tree has it, since it is not a whole text. */
+    private static final ByteString NEW_SECRET = ByteString.copyFromUtf8(SealedText.PREFIX);
+
+    /** A secret that this commit has sealed, with the rules that it breaks. */
+    private record Made(SecretValue plain, List<NodeRules.Breach> breaches) {}
+
+    private final @Nullable Keyring keyring;
+
+    /** Null until there is an entry, so that a tree without secrets pays nothing. */
+    private @Nullable Memory memory;
+
+    private volatile boolean admitsRetiredKeys;
+
+    private static final class Memory {
+        final Map<ByteString, Made> byText = new HashMap<>();
+
+        /** The texts that were made for a key, a place and a value, so that a new try on another head encrypts nothing. */
+        final Map<List<Object>, ByteString> byOrigin = new HashMap<>();
+
+        final Set<ByteString> writtenRetired = new HashSet<>();
+    }
+
+    /** @param keyring the private keys that the commit may use; null for none */
+    public Sealing(@Nullable Keyring keyring) {
+        this.keyring = keyring;
+    }
+
+    public @Nullable Keyring keyring() {
+        return keyring;
+    }
+
+    /** Lets the commit bring back texts of retired keys, because it takes another commit back. */
+    public void admitRetiredKeys() {
+        admitsRetiredKeys = true;
+    }
+
+    public boolean admitsRetiredKeys() {
+        return admitsRetiredKeys;
+    }
+
+    private Memory memory() {
+        if (memory == null) {
+            memory = new Memory();
+        }
+        return memory;
+    }
+
+    /** Returns a sealed text for a plain value. Only the same value at exactly the same place gets the same text. */
+    synchronized ByteString seal(TreeSecrets secrets, SecretValue plain) {
+        // The value may be a part of a large array.
+        SecretValue kept = plain.holding(ByteString.copyFrom(plain.bytes().asReadOnlyByteBuffer()));
+        List<Object> origin = List.of(String.valueOf(secrets.keyId()), kept);
+        ByteString text = memory().byOrigin.get(origin);
+        if (text == null) {
+            text = secrets.sealed(kept);
+            memory().byOrigin.put(origin, text);
+            memory().byText.put(text, new Made(kept, List.of()));
+        }
+        return text;
+    }
+
+    /** Returns a text for the value of another one, at another place or with another key; null if it cannot be revealed. */
+    synchronized @Nullable ByteString sealAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
+        List<Object> origin = List.of(String.valueOf(secrets.keyId()), old, place);
+        ByteString text = memory().byOrigin.get(origin);
+        ByteString plain = text == null ? reveal(old) : null;
+        if (plain != null) {
+            text = seal(secrets, place.holding(plain));
+            memory().byOrigin.put(origin, text);
+            Made earlier = memory().byText.get(old.bytes());
+            noteBreaches(text, earlier == null ? List.of() : earlier.breaches());
+        }
+        return text;
+    }
+
+    /** Returns the value of a text that this commit has made for its place, or that the keys reveal; else null. */
+    synchronized @Nullable ByteString reveal(SecretValue sealed) {
+        Made made = memory().byText.get(sealed.bytes());
+        return made != null && made.plain().context().equals(sealed.context())
+                ? made.plain().bytes()
+                : sealed.revealed(keyring);
+    }
+
+    /** Notes the rules that the value of a text breaks, if this commit has made the text. */
+    synchronized void noteBreaches(ByteString text, List<NodeRules.Breach> breaches) {
+        memory().byText.computeIfPresent(text, (same, made) -> new Made(made.plain(), breaches));
+    }
+
+    /** Returns the violations of the rules that the value of a text breaks; none if this commit has not made the text. */
+    public synchronized List<Violation> violations(SecretValue sealed) {
+        Made made = memory().byText.get(sealed.bytes());
+        List<Violation> violations = new ArrayList<>(0);
+        for (NodeRules.Breach breach : made == null ? List.<NodeRules.Breach>of() : made.breaches()) {
+            violations.add(sealed.violation(breach.rule(), breach.message()));
+        }
+        return violations;
+    }
+
+    /** Notes a text of a retired key that an edit has brought, as from an outdated file. */
+    synchronized void noteWritten(SecretValue retired) {
+        memory().writtenRetired.add(retired.bytes());
+    }
+
+    /** Returns whether an edit has brought a text of a retired key, rather than the history. */
+    public synchronized boolean isWritten(SecretValue retired) {
+        return memory().writtenRetired.contains(retired.bytes());
+    }
+
+    /** Returns the later of two sealed trees with one value for all secrets that this commit has sealed. */
+    public synchronized Tree blanked(TreeSecrets secrets, Tree before, Tree after) {
+        Map<ByteString, Made> made = memory().byText;
+        return made.isEmpty()
+                ? after
+                : secrets.replaced(
+                        after,
+                        secrets.changes(before, after),
+                        value -> made.containsKey(value.bytes()) ? NEW_SECRET : value.bytes());
+    }
+}

@@ -1,0 +1,74 @@
+package io.revtree.secrets;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ConfigChange;
+import io.revtree.SealedText;
+import io.revtree.rules.TreeRules;
+import io.revtree.schema.TreeSchema;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
+import io.revtree.tree.TreeDiff;
+import io.revtree.walk.NodePair;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The secrets of the schemas that the commits of an open tree link. Thread-safe. */
+public final class SecretBook {
+
+    private static final int SCHEMAS_MAX = 16;
+    private static final ByteString HIDDEN = ByteString.copyFromUtf8(SealedText.PREFIX + "…");
+
+    private final Function<BlobId, TreeSchema> schemas;
+    private final Function<BlobId, TreeContext> contexts;
+    private final Function<BlobId, @Nullable TreeRules> rules;
+    private final Map<BlobId, TreeSecrets> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
+
+    /** @param contexts returns types that have all of a schema that commits link, under its names */
+    public SecretBook(
+            Function<BlobId, TreeSchema> schemas,
+            Function<BlobId, TreeContext> contexts,
+            Function<BlobId, @Nullable TreeRules> rules) {
+        this.schemas = schemas;
+        this.contexts = contexts;
+        this.rules = rules;
+    }
+
+    /** Returns the secrets of a schema; null if it has none. */
+    public @Nullable TreeSecrets of(BlobId id) {
+        TreeSchema schema = schemas.apply(id);
+        return schema.hasSecrets() ? secrets(id, schema, contexts.apply(id)) : null;
+    }
+
+    private synchronized TreeSecrets secrets(BlobId id, TreeSchema schema, TreeContext context) {
+        TreeSecrets secrets = recent.compute(
+                id,
+                (same, known) -> known != null && known.schema() == schema && known.context() == context
+                        ? known
+                        : new TreeSecrets(schema, context, () -> rules.apply(id)));
+        if (recent.size() > SCHEMAS_MAX) {
+            recent.remove(recent.keySet().iterator().next());
+        }
+        return secrets;
+    }
+
+    /**
+     * Returns the changes between two sealed trees for a preview. A state from before a field was marked has plain values,
+     * which these changes hide.
+     */
+    public List<ConfigChange> changesWithoutPlain(BlobId schema, Tree before, Tree after) {
+        TreeSecrets secrets = of(schema);
+        if (secrets == null) {
+            return TreeDiff.changes(before, after);
+        }
+        List<NodePair> changes = secrets.changes(before, after);
+        Function<SecretValue, ByteString> hide = value -> value.isSealed() ? value.bytes() : HIDDEN;
+        return TreeDiff.changes(
+                secrets.replaced(
+                        before, changes.stream().map(NodePair::reversed).toList(), hide),
+                secrets.replaced(after, changes, hide));
+    }
+}
