@@ -605,9 +605,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return expected.stream().allMatch(wanted -> wanted.isIn(tree));
     }
 
-    private static @Nullable Message message(Tree tree, ConfigPath path) {
-        Node node = tree.find(path);
-        return node == null ? null : node.message();
+    private @Nullable Message message(Tree tree, ConfigPath path) {
+        return repository.secrets().nodeWithoutPlain(repository.schemas().next(branch.head().commit().schema()), tree, path);
     }
 
     /**

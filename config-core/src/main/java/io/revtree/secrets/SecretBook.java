@@ -1,5 +1,9 @@
 package io.revtree.secrets;
 
+import io.revtree.walk.NodePlace;
+import io.revtree.tree.Node;
+import io.revtree.ConfigPath;
+import com.google.protobuf.Message;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigChange;
 import io.revtree.SealedText;
@@ -65,10 +69,24 @@ public final class SecretBook {
             return TreeDiff.changes(before, after);
         }
         List<NodePair> changes = secrets.changes(before, after);
-        Function<SecretValue, ByteString> hide = value -> value.isSealed() ? value.bytes() : HIDDEN;
         return TreeDiff.changes(
                 secrets.replaced(
-                        before, changes.stream().map(NodePair::reversed).toList(), hide),
-                secrets.replaced(after, changes, hide));
+                        before, changes.stream().map(NodePair::reversed).toList(), SecretBook::hidden),
+                secrets.replaced(after, changes, SecretBook::hidden));
+    }
+
+    /** Returns the own fields of a node for a conflict, hidden in the same way; null if the node does not exist. */
+    public @Nullable Message nodeWithoutPlain(BlobId schema, Tree tree, ConfigPath path) {
+        Node node = tree.find(path);
+        TreeSecrets secrets = of(schema);
+        if (node == null || secrets == null) {
+            return node == null ? null : node.message();
+        }
+        NodePlace place = NodePlace.of(tree.context().rootType(), path);
+        return node.type().parse(secrets.replaced(place, node.own(), SecretBook::hidden));
+    }
+
+    private static ByteString hidden(SecretValue value) {
+        return value.isSealed() ? value.bytes() : HIDDEN;
     }
 }

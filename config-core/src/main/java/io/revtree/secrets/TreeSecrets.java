@@ -1,5 +1,7 @@
 package io.revtree.secrets;
 
+import java.util.HashMap;
+import java.util.Map;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -33,6 +35,7 @@ public final class TreeSecrets {
     private final TreeContext context;
     private final Supplier<@Nullable TreeRules> rules;
     private final MarkedFields marked;
+    private final Map<String, Descriptor> packedTypes = new HashMap<>();
     private final NodeWalk walk;
     private final @Nullable String keyId;
     private volatile SecretCipher.@Nullable Encrypter encrypter;
@@ -44,6 +47,7 @@ public final class TreeSecrets {
         this.rules = rules;
         this.marked = new MarkedFields(schema.root(), schema.secretFields());
         this.walk = new NodeWalk(context.rootType(), marked::canBeIn);
+        schema.root().codec().anyTypes(schema.root().descriptor()).forEach(type -> packedTypes.put(type.getFullName(), type));
         String key = schema.sealingKey();
         this.keyId = key == null ? null : Keyring.idOf(key);
     }
@@ -72,7 +76,7 @@ public final class TreeSecrets {
 
     @Nullable
     Descriptor packedType(String name) {
-        return schema.root().anyTypes().get(name);
+        return packedTypes.get(name);
     }
 
     /** Returns the walk over the nodes of a tree that can have secrets. */

@@ -1,0 +1,245 @@
+package io.revtree.sealing;
+
+import static io.revtree.sealing.Fleets.A;
+import static io.revtree.sealing.Fleets.B;
+import static io.revtree.sealing.Fleets.PLAIN;
+import static io.revtree.sealing.Fleets.device;
+import static io.revtree.sealing.Fleets.everywhere;
+import static io.revtree.sealing.Fleets.login;
+import static io.revtree.sealing.Fleets.password;
+import static io.revtree.sealing.Fleets.revealed;
+import static io.revtree.sealing.Fleets.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Message;
+import io.revtree.ChangeId;
+import io.revtree.ChangeKind;
+import io.revtree.Commit;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigPreview;
+import io.revtree.ConfigProxy;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
+import io.revtree.Keyring;
+import io.revtree.MergeChoice;
+import io.revtree.MergeConflictException;
+import io.revtree.RuleViolationException;
+import io.revtree.Schema;
+import io.revtree.SealedText;
+import io.revtree.SecretException;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.Violation;
+import io.revtree.sealing.fleet.Device;
+import io.revtree.sealing.fleet.Fleet;
+import io.revtree.sealing.fleet.Login;
+import io.revtree.sealing.fleet.Vault;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Secrets beside a history that has plain values, or texts of another key. */
+class HistoryTest {
+
+    private Fleets fleets;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        fleets = new Fleets(folder);
+    }
+
+    @AfterEach
+    void close() {
+        fleets.close();
+    }
+
+    @Test
+    void markingSealsTheValuesInTheSameCommitAndItsPreviewHidesThem() {
+        ConfigRoot old = fleets.createUnmarked();
+        old.add("/devices", everywhere("c", PLAIN));
+        ConfigRoot root = fleets.with(fleets.marked(), false);
+
+        ConfigPreview preview = root.prepareUpgradeSchema("mark").preview();
+        root.with(CommitOptions.standard().expect(preview.changeId())).upgradeSchema("mark");
+
+        assertThat(preview.changes()).hasSizeGreaterThan(3).asString().doesNotContain(PLAIN);
+        assertThat(root.get("/", -1).toByteString().toStringUtf8()).doesNotContain(PLAIN);
+        assertThat(fleets.keyHolder().head().revealed().get("/", -1)).isEqualTo(root.at("main~1").get("/", -1));
+    }
+
+    @Test
+    void aProgramThatHasNotSeenTheMarkingCommitsNothingPlain() {
+        ConfigRoot old = fleets.createUnmarked();
+        ConfigTransaction begun = old.begin();
+        begun.add("/devices", device("c").setPassword(PLAIN).build());
+        ConfigTransaction conflicting = old.begin();
+        conflicting.setField(B, "password", PLAIN);
+        fleets.with(fleets.marked(), false).upgradeSchema("mark");
+
+        old.setField(A, "password", PLAIN);
+        begun.commit();
+
+        assertThat(conflicting.preview()).asString().doesNotContain(PLAIN);
+        MergeConflictException conflict = catchThrowableOfType(MergeConflictException.class, conflicting::commit);
+        assertThat(conflict.conflicts()).isNotEmpty().asString().doesNotContain(PLAIN);
+        assertThat(old.get("/", -1).toString()).doesNotContain(PLAIN);
+        assertThat(revealed(fleets.keyHolder(), "/devices/c")).isEqualTo(PLAIN);
+    }
+
+    @Test
+    void plainValuesThatHistoryBringsBackAreSealed() {
+        ConfigRoot old = fleets.createUnmarked();
+        old.tag("plain");
+        old.branch("side", "main").add("/devices", device("merged").setPassword(PLAIN).build());
+        old.branch("picked", "main").add("/devices", device("picked").setPassword(PLAIN).build());
+        old.remove(B);
+        String removal = old.head().commit().id().toString();
+        ConfigRoot root = fleets.with(fleets.marked(), false);
+        root.upgradeSchema("mark");
+        root.setField(A, "password", "newer");
+
+        for (Runnable commit : List.<Runnable>of(
+                () -> root.merge("side"), () -> root.cherryPick("picked"), () -> root.revert(removal), () -> root.restore(A, "plain"))) {
+            commit.run();
+            assertThat(root.get("/", -1).toString()).doesNotContain(PLAIN);
+        }
+
+        ConfigRoot holder = fleets.keyHolder();
+        assertThat(holder.head().revealed().list("/devices", Device.class))
+                .map(Device::getPassword)
+                .containsExactly(PLAIN + "-a", PLAIN + "-b", PLAIN, PLAIN);
+        assertThat(holder.restore(A, "plain")).isEqualTo(root.head().commit());
+    }
+
+    @Test
+    void aConflictWithAnUnmarkedBranchShowsNoPlainValue() {
+        ConfigBranch side = fleets.createUnmarked().branch("side", "main");
+        side.setField(A, "password", PLAIN + "-side");
+        side.add("/devices", device("c").setPassword(PLAIN).build());
+        ConfigRoot root = fleets.with(fleets.marked(), false);
+        root.upgradeSchema("mark");
+
+        for (ConfigPreview preview : List.of(root.previewMerge("side"), root.previewMerge("main", "side"))) {
+            assertThat(preview.conflicts()).hasSize(1);
+            assertThat(preview).asString().doesNotContain(PLAIN);
+        }
+        root.merge("side", conflict -> MergeChoice.THEIRS);
+
+        assertThat(root.get("/", -1).toString()).doesNotContain(PLAIN);
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN + "-side");
+    }
+
+    @Test
+    void aRekeyingSealsTheNewestStateAnewAndHistoryStaysReadable() {
+        ConfigRoot root = fleets.create();
+        root.put(A, everywhere("a", PLAIN));
+        String oldKey = Keyring.idOf(fleets.keys.publicKey());
+
+        fleets.rekey();
+
+        ConfigRoot holder = fleets.keyHolder();
+        assertThat(holder.get("/", -1).toByteString().toStringUtf8()).doesNotContain(oldKey);
+        assertThat(holder.head().revealed().get(A, -1)).isEqualTo(everywhere("a", PLAIN));
+        assertThat(holder.at("main~1").revealed().get(A, -1)).isEqualTo(everywhere("a", PLAIN));
+    }
+
+    @Test
+    void aTextOfARetiredKeyOnlyComesBackByARevert() {
+        ConfigRoot root = fleets.create();
+        String exported = password(root, A);
+        root.remove(B);
+        String removal = root.head().commit().id().toString();
+        fleets.rekey();
+        ConfigRoot holder = fleets.keyHolder();
+
+        for (ConfigRoot writer : List.of(root, holder)) {
+            assertThat(refusal(() -> writer.setField(A, "password", exported))).singleElement().asString().contains("export the file again");
+        }
+        assertThat(refusal(() -> root.restore(B, removal + "~1"))).singleElement().asString().contains("--key-file");
+        root.revert(removal);
+        root.setField(B, "note", "goes on");
+
+        assertThat(revealed(holder, B)).isEqualTo(PLAIN + "-b");
+        holder.remove(B);
+        holder.restore(B, removal + "~1");
+        assertThat(password(holder, B)).contains(Keyring.idOf(fleets.keys.publicKey()));
+    }
+
+    @Test
+    void aWriterWithoutTheKeyIsNotStoppedByARekeyingMeanwhile() {
+        ConfigRoot root = fleets.create(fleets.marked().rules());
+        ConfigTransaction valid = root.begin();
+        valid.add("/devices", device("c").setPassword(PLAIN).build());
+        ConfigTransaction invalid = root.begin();
+        invalid.add("/devices", device("d").setPassword(PLAIN.repeat(5)).build());
+        fleets.rekey();
+
+        valid.commit();
+
+        assertThat(password(root, "/devices/c")).contains(Keyring.idOf(fleets.keys.publicKey()));
+        assertThat(refusal(invalid::commit)).singleElement().asString().contains("max_len");
+    }
+
+    @Test
+    void aKeyHolderMergesByValueAcrossARekeying() {
+        ConfigRoot root = fleets.create();
+        root.add("/devices", everywhere("removed", PLAIN));
+        root.add("/devices", everywhere("kept", PLAIN));
+        ConfigBranch side = root.branch("side", "main");
+        side.setField(A, "password", "changed");
+        side.remove("/devices/removed");
+        side.add("/devices/kept/spares", login("second", "added"));
+        side.add("/devices", device("new").setPassword("added").build());
+        fleets.rekey();
+        ConfigRoot holder = fleets.keyHolder();
+
+        assertThat(fleets.writer().previewMerge("side").conflicts()).hasSize(3);
+        holder.merge("side");
+
+        assertThat(holder.head().revealed().get("/", -1)).isEqualTo(holder.at("side").revealed().get("/", -1));
+        assertThat(holder.get("/", -1).toByteString().toStringUtf8()).doesNotContain(password(side, A).split(":")[2]);
+    }
+
+    @Test
+    void twoBranchesThatAreMarkedApartMergeForAKeyHolder() {
+        fleets.createUnmarked().branch("side", "main").setField(B, "password", "changed");
+        ConfigRoot holder = fleets.with(fleets.marked(), true);
+        holder.upgradeSchema("mark");
+        holder.branch("side").upgradeSchema("mark");
+        String kept = password(holder, A);
+
+        holder.merge("side");
+
+        assertThat(password(holder, A)).isEqualTo(kept);
+        assertThat(revealed(holder, B)).isEqualTo("changed");
+    }
+
+    @Test
+    void aLostKeyLosesTheSecretsAndNothingElse() {
+        fleets.create().setField(A, "note", "kept");
+        fleets.keys = Keyring.generate(fleets.folder.resolve("new"));
+        ConfigRoot root = fleets.with(fleets.marked(), true);
+
+        assertThat(refusal(() -> root.upgradeSchema("new key"))).hasSize(2).allMatch(line -> line.contains("--keep-violations"));
+        root.with(CommitOptions.standard().keepViolations()).upgradeSchema("new key");
+        root.setField(A, "password", "anew");
+        root.setField(B, "note", "goes on");
+
+        List<Violation> spoiled = new ArrayList<>();
+        assertThat(root.head().revealed(spoiled::add).list("/devices").get(0))
+                .isEqualTo(device("a").setNote("kept").setPassword("anew").build());
+        assertThat(spoiled).map(Violation::path).containsExactly(B);
+    }
+}
