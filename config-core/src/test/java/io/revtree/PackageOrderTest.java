@@ -72,6 +72,9 @@ class PackageOrderTest {
             "TreeEditor",
             "AbstractConfigView");
 
+    /** Classes of {@code io.revtree} that stand beside the cipher which they use. */
+    private static final Set<String> KEYS = Set.of("Keyring", "KeyFile");
+
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.revtree");
@@ -91,6 +94,9 @@ class PackageOrderTest {
         JavaClass outer = type;
         while (outer.getEnclosingClass().isPresent()) {
             outer = outer.getEnclosingClass().get();
+        }
+        if (KEYS.contains(outer.getSimpleName())) {
+            return "io.revtree.spi";
         }
         return FRONT_DOOR.contains(outer.getSimpleName()) ? "front door" : "values and faults";
     }

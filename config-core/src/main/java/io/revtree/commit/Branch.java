@@ -1,5 +1,6 @@
 package io.revtree.commit;
 
+import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
@@ -12,6 +13,7 @@ import io.revtree.repository.Repository;
 import io.revtree.secrets.Sealing;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.StoreUnavailableException;
 import io.revtree.thread.SystemCalls;
 import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,6 +230,27 @@ public final class Branch {
     /** Returns the result that an update of a head would have at the gate. Nothing is written. */
     ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
         return drafter.preview(head, info, update);
+    }
+
+    /**
+     * Encrypts the secrets of an edit while no other commit has to wait, and no time limit runs. The commit with the same
+     * info then finds their texts made.
+     */
+    public void sealAhead(CommitInfo info, CommitAttempt edit) {
+        ahead(head -> sealer(head, info.sealing()) == null ? null : edit.onto(head));
+    }
+
+    /** Encrypts as {@link #sealAhead} does, for an upgrade of the schema that marks fields or changes the key. */
+    public void sealUpgradeAhead(CommitInfo info) {
+        ahead(head -> drafter.settledTree(head, info, new BranchUpdate.Upgrade(head.tree())));
+    }
+
+    private void ahead(Function<BranchHead, @Nullable Object> work) {
+        try {
+            Object unused = work.apply(head());
+        } catch (ConfigException | StoreUnavailableException e) {
+            // the commit tries again: it may have a newer head, and the store may answer
+        }
     }
 
     /** Builds the draft of a commit and passes it to the queue. */

@@ -84,6 +84,11 @@ final class Drafter {
                 base.commit(), () -> gate.preview(candidate(base, info, settle(base, info, allowed(base, wanted)))));
     }
 
+    /** Returns the tree that an update of a head would store. */
+    Tree settledTree(BranchHead base, CommitInfo info, BranchUpdate update) {
+        return settle(base, info, update).tree();
+    }
+
     private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         BranchUpdate update = allowed(base, wanted);
         Settled next = settle(base, info, update);

@@ -5,10 +5,14 @@ import io.revtree.rules.RuledState;
 import io.revtree.rules.TreeRules;
 import io.revtree.rules.TreeState;
 import io.revtree.schema.TreeSchema;
+import io.revtree.secrets.SecretRules;
+import io.revtree.spi.NodeRules;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
+import io.revtree.walk.NodePlace;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The rules of the schemas that the commits of an open tree link, as the first check at the gate. They are Revtree's
  * own code, so the time limit of a program's checks does not apply. Thread-safe.
  */
-public final class RuleBook {
+public final class RuleBook implements SecretRules {
 
     private static final int SCHEMAS_MAX = 16;
 
@@ -38,7 +42,7 @@ public final class RuleBook {
     }
 
     /** Returns the rules of a schema; null if it has none. */
-    public @Nullable TreeRules of(BlobId id) {
+    private @Nullable TreeRules of(BlobId id) {
         TreeSchema schema = schemas.apply(id);
         return schema.hasRules() ? rules(id, schema, contexts.apply(id)) : null;
     }
@@ -51,6 +55,12 @@ public final class RuleBook {
             recent.remove(recent.keySet().iterator().next());
         }
         return rules;
+    }
+
+    @Override
+    public List<NodeRules.Breach> breaches(BlobId schema, NodePlace place, byte[] own) {
+        TreeRules rules = of(schema);
+        return rules == null ? List.of() : rules.breaches(place, own);
     }
 
     /**

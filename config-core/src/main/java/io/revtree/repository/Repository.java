@@ -106,7 +106,7 @@ public final class Repository {
         this.commits = new Commits(store, reader, cutsRef);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
         this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::forRules));
-        this.secrets = new SecretBook(schemas::read, contexts::forRules, checks.rules()::of);
+        this.secrets = new SecretBook(schemas::read, contexts::forRules, checks.rules());
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
         this.openedHead = openedHead;

@@ -216,7 +216,7 @@ public final class TreeOpener {
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
         Tree given = Tree.of(context, initial).seal();
         Tree empty = given.emptied();
-        TreeSecrets secrets = new SecretBook(id -> schema, id -> context, ruleBook::of).of(schemaId);
+        TreeSecrets secrets = new SecretBook(id -> schema, id -> context, ruleBook).of(schemaId);
         SecretCheck.Result sealed = secrets == null
                 ? new SecretCheck.Result(given, List.of())
                 : new SecretCheck(secrets, info.sealing(), info.leniency()).of(schema, empty, given, empty);

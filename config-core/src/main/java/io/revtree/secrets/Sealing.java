@@ -39,6 +39,7 @@ public final class Sealing {
         /** The texts that were made for a key, a place and a value, so that a new try on another head encrypts nothing. */
         final Map<List<Object>, ByteString> byOrigin = new HashMap<>();
 
+        final Map<ByteString, ByteString> revealed = new HashMap<>();
         final Set<ByteString> writtenRetired = new HashSet<>();
     }
 
@@ -83,15 +84,13 @@ public final class Sealing {
 
     /** Returns a text for the value of another one, at another place or with another key; null if it cannot be revealed. */
     synchronized @Nullable ByteString sealAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
-        List<Object> origin = List.of(String.valueOf(secrets.keyId()), old, place);
-        ByteString text = memory().byOrigin.get(origin);
-        ByteString plain = text == null ? reveal(old) : null;
-        if (plain != null) {
-            text = seal(secrets, place.holding(plain));
-            memory().byOrigin.put(origin, text);
-            Made earlier = memory().byText.get(old.bytes());
-            noteBreaches(text, earlier == null ? List.of() : earlier.breaches());
+        ByteString plain = reveal(old);
+        if (plain == null) {
+            return null;
         }
+        ByteString text = seal(secrets, place.holding(plain));
+        Made earlier = memory().byText.get(old.bytes());
+        noteBreaches(text, earlier == null ? List.of() : earlier.breaches());
         return text;
     }
 
@@ -100,7 +99,9 @@ public final class Sealing {
         Made made = memory().byText.get(sealed.bytes());
         return made != null && made.plain().context().equals(sealed.context())
                 ? made.plain().bytes()
-                : sealed.revealed(keyring);
+                : keyring == null
+                        ? null
+                        : memory().revealed.computeIfAbsent(sealed.withContext(), same -> sealed.revealed(keyring));
     }
 
     /** Notes the rules that the value of a text breaks, if this commit has made the text. */

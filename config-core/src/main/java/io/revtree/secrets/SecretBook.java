@@ -1,19 +1,18 @@
 package io.revtree.secrets;
 
-import io.revtree.walk.NodePlace;
-import io.revtree.tree.Node;
-import io.revtree.ConfigPath;
-import com.google.protobuf.Message;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigPath;
 import io.revtree.SealedText;
-import io.revtree.rules.TreeRules;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
+import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import io.revtree.tree.TreeDiff;
 import io.revtree.walk.NodePair;
+import io.revtree.walk.NodePlace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +27,11 @@ public final class SecretBook {
 
     private final Function<BlobId, TreeSchema> schemas;
     private final Function<BlobId, TreeContext> contexts;
-    private final Function<BlobId, @Nullable TreeRules> rules;
+    private final SecretRules rules;
     private final Map<BlobId, TreeSecrets> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
     /** @param contexts returns types that have all of a schema that commits link, under its names */
-    public SecretBook(
-            Function<BlobId, TreeSchema> schemas,
-            Function<BlobId, TreeContext> contexts,
-            Function<BlobId, @Nullable TreeRules> rules) {
+    public SecretBook(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts, SecretRules rules) {
         this.schemas = schemas;
         this.contexts = contexts;
         this.rules = rules;
@@ -52,7 +48,7 @@ public final class SecretBook {
                 id,
                 (same, known) -> known != null && known.schema() == schema && known.context() == context
                         ? known
-                        : new TreeSecrets(schema, context, () -> rules.apply(id)));
+                        : new TreeSecrets(id, schema, context, rules));
         if (recent.size() > SCHEMAS_MAX) {
             recent.remove(recent.keySet().iterator().next());
         }

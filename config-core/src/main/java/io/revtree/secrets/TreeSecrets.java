@@ -1,16 +1,14 @@
 package io.revtree.secrets;
 
-import java.util.HashMap;
-import java.util.Map;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Keyring;
 import io.revtree.SecretException;
-import io.revtree.rules.TreeRules;
 import io.revtree.schema.TreeSchema;
 import io.revtree.spi.NodeRules;
 import io.revtree.spi.SecretCipher;
+import io.revtree.store.BlobId;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
@@ -19,10 +17,11 @@ import io.revtree.walk.NodePair;
 import io.revtree.walk.NodePlace;
 import io.revtree.walk.NodeWalk;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TreeSecrets {
 
+    private final BlobId id;
     private final TreeSchema schema;
     private final TreeContext context;
-    private final Supplier<@Nullable TreeRules> rules;
+    private final SecretRules rules;
     private final MarkedFields marked;
     private final Map<String, Descriptor> packedTypes = new HashMap<>();
     private final NodeWalk walk;
@@ -41,13 +41,17 @@ public final class TreeSecrets {
     private volatile SecretCipher.@Nullable Encrypter encrypter;
 
     /** @param context types that have all of the schema, under its names */
-    TreeSecrets(TreeSchema schema, TreeContext context, Supplier<@Nullable TreeRules> rules) {
+    TreeSecrets(BlobId id, TreeSchema schema, TreeContext context, SecretRules rules) {
+        this.id = id;
         this.schema = schema;
         this.context = context;
         this.rules = rules;
         this.marked = new MarkedFields(schema.root(), schema.secretFields());
         this.walk = new NodeWalk(context.rootType(), marked::canBeIn);
-        schema.root().codec().anyTypes(schema.root().descriptor()).forEach(type -> packedTypes.put(type.getFullName(), type));
+        schema.root()
+                .codec()
+                .anyTypes(schema.root().descriptor())
+                .forEach(type -> packedTypes.put(type.getFullName(), type));
         String key = schema.sealingKey();
         this.keyId = key == null ? null : Keyring.idOf(key);
     }
@@ -149,8 +153,7 @@ public final class TreeSecrets {
 
     /** Returns the rules that own fields break at a place, which has the types of the schema. */
     List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
-        TreeRules all = rules.get();
-        return all == null ? List.of() : all.breaches(place, own);
+        return rules.breaches(id, place, own);
     }
 
     /**

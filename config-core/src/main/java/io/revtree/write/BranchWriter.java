@@ -42,7 +42,11 @@ public record BranchWriter(
         checkWritable();
         Worktree joined = branch.hooks().currentWorktree();
         if (joined == null) {
-            Draft unused = change(message.get(), edit);
+            checkMayCommit();
+            CommitInfo info = infos.apply(message.get());
+            CommitAttempt attempt = editing(info, edit);
+            branch.sealAhead(info, attempt);
+            Draft unused = HookedAttempt.commit(branch, info, attempt, null);
         } else {
             joined.editByHook(edit);
         }
@@ -93,7 +97,10 @@ public record BranchWriter(
 
             @Override
             public CommitOutcome submit() {
-                return commit(message, upgrade).outcome();
+                checkMayCommit();
+                CommitInfo info = infos.apply(message);
+                branch.sealUpgradeAhead(info);
+                return HookedAttempt.commit(branch, info, upgrade, null).outcome();
             }
         };
     }
@@ -101,9 +108,12 @@ public record BranchWriter(
     private Draft change(String message, UnaryOperator<Tree> edit) {
         checkMayCommit();
         CommitInfo info = infos.apply(message);
-        CommitAttempt attempt = head -> new BranchUpdate.Change(
+        return HookedAttempt.commit(branch, info, editing(info, edit), null);
+    }
+
+    private CommitAttempt editing(CommitInfo info, UnaryOperator<Tree> edit) {
+        return head -> new BranchUpdate.Change(
                 head.tree().edited(repository.sealer(head.commit().schema(), info.sealing()), edit));
-        return HookedAttempt.commit(branch, info, attempt, null);
     }
 
     Draft commit(String message, CommitAttempt attempt) {
