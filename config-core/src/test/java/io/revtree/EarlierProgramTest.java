@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library of release 0.2 works on the same store as this one, on trees of both format versions. */
@@ -163,17 +164,18 @@ class EarlierProgramTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void itCommitsNothingOnABranchWithDeepMergesAndDestroysNothing(boolean hasOwnSchema) {
+    @CsvSource({"deep_merge, false", "deep_merge, true", "secrets, false", "secrets, true"})
+    void itCommitsNothingOnABranchWithARequiredFeatureAndDestroysNothing(String feature, boolean hasOwnSchema) {
         create(1).close();
         Object old = hasOwnSchema ? loadEarlierWithOwnSchema() : loadEarlier();
         ConfigRoot.upgrade(store);
-        Schema deep = Schema.builder(Sample.base()).deepMerge().build();
+        Schema.Builder builder = Schema.builder(Sample.base());
+        Schema newer = (feature.equals("secrets") ? builder.secret("sample.Note.text") : builder.deepMerge()).build();
 
-        try (ConfigRoot root = ConfigRoot.builder(store, deep).load()) {
+        try (ConfigRoot root = ConfigRoot.builder(store, newer).load()) {
             root.branch("plain", "main");
-            root.upgradeSchema("deep merges");
-            Sample.set(root, "1", "deep");
+            root.upgradeSchema(feature);
+            Sample.set(root, "1", feature);
             Commit head = root.head().commit();
 
             assertThatThrownBy(() -> earlier.call(old, "remove", "/adapters/0")).hasMessageContaining("bytes too many");
@@ -188,7 +190,7 @@ class EarlierProgramTest {
         }
         assertSound(store);
         try (ConfigRoot root = ConfigRoot.load(store)) {
-            assertThat(root.head().schema().isDeepMerge()).isTrue();
+            assertThat(root.head().schema().tree().required()).containsExactly(feature);
         }
     }
 

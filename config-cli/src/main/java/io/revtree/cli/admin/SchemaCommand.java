@@ -8,15 +8,16 @@ import io.revtree.CommitOutcome;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
+import io.revtree.Keyring;
 import io.revtree.PreparedCommit;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
-import io.revtree.SecretChanges;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeepViolationsOption;
+import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
@@ -135,6 +136,9 @@ public final class SchemaCommand extends ServiceCommand {
     private SecretOptions secrets = new SecretOptions();
 
     @Mixin
+    private KeyFileOption keyFile = new KeyFileOption();
+
+    @Mixin
     private KeepViolationsOption keepViolations = new KeepViolationsOption();
 
     @Mixin
@@ -159,7 +163,7 @@ public final class SchemaCommand extends ServiceCommand {
     protected void run(Output out) {
         boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
         boolean lacksFiles = files.isEmpty() && !(includes.isEmpty() && children.isEmpty());
-        boolean commits = dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven();
+        boolean commits = dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven() || keyFile.isGiven();
         if (lacksFiles || (changes() ? prints : commits)) {
             throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
                     + " the options for merges, rules and secrets change the schema with or without it;"
@@ -269,15 +273,17 @@ public final class SchemaCommand extends ServiceCommand {
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
         Schema result = stored.upgradedTo(newer);
         secrets.checkKeyOf(result);
-        SecretChanges sealing = stored.secretChangesTo(result);
+        SecretNotes sealing = new SecretNotes(stored, result);
         String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
+        Keyring keyring = keyringFor(stored);
         try (KvStore store = KvStores.open(dryRun ? address.urlToRead() : address.urlToWrite());
-                ConfigRoot root = ConfigRoot.builder(store, newer)
+                ConfigRoot root = withKeyring(ConfigRoot.builder(store, newer), keyring)
                         .branch(branch)
                         .author(author.name(terminal()))
                         .load()) {
             if (ConfigRoot.formatVersion(store) > 1) {
                 noteLockedOut(stored, result);
+                sealing.tellLockedOut(this::note);
             }
             stored.changesTo(newer).forEach(out::line);
             merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
@@ -287,25 +293,37 @@ public final class SchemaCommand extends ServiceCommand {
             if (!files.isEmpty() || secrets.isGiven()) {
                 secrets.noteSensitiveFields(result, this::note);
             }
-            end(root.with(commitOptions()).prepareUpgradeSchema(message), out);
+            CommitOutcome outcome = end(root.with(commitOptions()).prepareUpgradeSchema(message), out);
             out.flush();
-            SecretNotes.ofMarks(sealing, this::note);
-            if (!dryRun
-                    && (!sealing.marked().isEmpty()
-                            || (sealing.hasOtherKey() && !stored.secretFields().isEmpty()))) {
-                SecretNotes.afterResealing(root, branch, this::note);
-            } else if (!dryRun && !sealing.isEmpty()) {
-                SecretNotes.ofOtherBranches(root, branch, this::note);
+            if (outcome == null) {
+                sealing.tellPlanned(this::note);
+            } else {
+                sealing.tellCommitted(root, branch, outcome, this::note);
             }
         } catch (RuleViolationException e) {
             e.violations().forEach(new ViolationLines(out)::print);
             out.flush();
-            throw new CommandFault(ViolationLines.refusal(e) + ". Mend the data first, or give --keep-violations", e);
+            throw new CommandFault(ViolationLines.refusal(e) + ". " + sealing.remedy(e.violations()), e);
         } catch (UnexpectedChangeException e) {
             out.flush();
             ExpectOption.tell(e.preview().changeId(), terminal());
             throw e;
         }
+    }
+
+    /** Returns the keys that open the stored secrets: those of --seal-with if they do, else those of --key-file. */
+    private @Nullable Keyring keyringFor(Schema stored) {
+        Keyring named = keyFile.readForCommit(terminal());
+        Keyring sealing = secrets.keyringWith(stored.sealingKey());
+        if (sealing != null) {
+            return sealing;
+        }
+        keyFile.noteIfUseless(stored, this::note);
+        return named;
+    }
+
+    private static ConfigRoot.Builder withKeyring(ConfigRoot.Builder root, @Nullable Keyring keyring) {
+        return keyring == null ? root : root.keyring(keyring);
     }
 
     /** Tells of the programs that cannot write the branch any longer. */
@@ -315,11 +333,6 @@ public final class SchemaCommand extends ServiceCommand {
             note("programs of releases 0.1 and 0.2 cannot read a schema with " + (gainsRules ? "rules" : "deep merges")
                     + "; any that still runs fails on this branch from this commit on, and commits nothing"
                     + (gainsRules ? ". Later programs need config-rules to commit" : ""));
-        }
-        if (newer.sealingKey() != null && stored.sealingKey() == null) {
-            note(
-                    "programs of releases 0.1 and 0.2 cannot read a schema with secrets; any that still runs fails on this"
-                            + " branch from this commit on, and commits nothing. Later programs need config-secrets to write a secret");
         }
     }
 
@@ -331,7 +344,8 @@ public final class SchemaCommand extends ServiceCommand {
         return ignoreRules.isGiven() ? options.ignoreRules() : options;
     }
 
-    private void end(PreparedCommit upgrade, Output out) {
+    /** Commits or previews an upgrade. Returns the outcome; null for a dry run. */
+    private @Nullable CommitOutcome end(PreparedCommit upgrade, Output out) {
         if (dryRun) {
             out.flush();
             ConfigPreview preview = upgrade.preview();
@@ -339,7 +353,7 @@ public final class SchemaCommand extends ServiceCommand {
             if (!preview.violations().isEmpty()) {
                 throw new RuleViolationException(preview.violations(), preview.violationCount());
             }
-            return;
+            return null;
         }
         CommitOutcome outcome = upgrade.submit();
         if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
@@ -348,5 +362,6 @@ public final class SchemaCommand extends ServiceCommand {
             landed("commit " + outcome.commit().id() + " was made");
             out.line(outcome.commit().id().toString());
         }
+        return outcome;
     }
 }

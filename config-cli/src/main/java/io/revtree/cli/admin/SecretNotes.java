@@ -1,39 +1,87 @@
 package io.revtree.cli.admin;
 
+import io.revtree.CommitOutcome;
 import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.SecretChanges;
+import io.revtree.Violation;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The notes on what a change of secrets or of their key leaves as it was: history, other branches and exported files. */
 final class SecretNotes {
 
-    private static final int NAMES_MAX = 5;
+    private static final int NAMES_MAX = 3;
 
-    private SecretNotes() {}
+    private final Schema stored;
+    private final Schema result;
+    private final SecretChanges changes;
+
+    /** Creates the notes for an upgrade from the stored schema to the one that the tree then has. */
+    SecretNotes(Schema stored, Schema result) {
+        this.stored = stored;
+        this.result = result;
+        this.changes = stored.secretChangesTo(result);
+    }
+
+    /** Tells of the programs that cannot write the branch any longer. */
+    void tellLockedOut(Consumer<String> notes) {
+        if (result.sealingKey() != null && stored.sealingKey() == null && stored.secretFields().isEmpty()) {
+            notes.accept("programs of releases 0.1 and 0.2 cannot read a schema with secrets; any that still runs fails"
+                    + " on this branch from this commit on, and commits nothing. Later programs need config-secrets to"
+                    + " write a secret");
+        }
+    }
 
     /** Tells what changed marks mean for the values that the fields already have. */
-    static void ofMarks(SecretChanges changes, Consumer<String> notes) {
-        if (!changes.marked().isEmpty()) {
-            notes.accept("history, tags and backups keep any plain values of " + some(changes.marked())
-                    + "; change these secrets where they are used, and see docs/removing-secrets.md");
-        }
+    void tellPlanned(Consumer<String> notes) {
+        tellOfHistory(changes.marked(), notes);
         if (!changes.unmarked().isEmpty()) {
-            notes.accept(
-                    "sealed values of " + some(changes.unmarked())
-                            + " stay sealed, and cannot be revealed without the mark; set them again to store them in plain text");
+            notes.accept("sealed values of " + some(changes.unmarked())
+                    + " stay sealed, and are not revealed without the mark; set them again to store them in plain text");
+        }
+    }
+
+    /** Tells the same after the commit, and what is left to do. */
+    void tellCommitted(ConfigRoot root, String branch, CommitOutcome outcome, Consumer<String> notes) {
+        tellPlanned(notes);
+        boolean hasSealed = !result.secretFields().isEmpty() && !root.diff(outcome).isEmpty();
+        if (hasSealed && changes.marked().isEmpty() && !changes.hasOtherKey()) {
+            // New fields and types had values as unknown bytes.
+            tellOfHistory(result.secretFields().stream().filter(field -> !stored.secretFields().contains(field)).toList(), notes);
+        }
+        if (hasSealed) {
+            afterResealing(root, branch, notes);
+        } else if (!changes.isEmpty()) {
+            tellOfOtherBranches(root, branch, notes);
+        }
+    }
+
+    /** Returns what to do about the violations that refuse the upgrade. */
+    String remedy(List<Violation> violations) {
+        String oldKey = changes.hasOtherKey() ? stored.sealingKey() : null;
+        return oldKey != null && violations.stream().anyMatch(violation -> violation.rule().equals("secret"))
+                ? "Sealing anew needs the key " + Keyring.idOf(oldKey) + ": give its file with --key-file. If that key is"
+                        + " lost, give --keep-violations, and set the secrets again"
+                : "Mend the data first, or give --keep-violations";
+    }
+
+    private static void tellOfHistory(List<String> marked, Consumer<String> notes) {
+        if (!marked.isEmpty()) {
+            notes.accept("history, tags and backups keep any plain values of " + some(marked)
+                    + "; change these secrets where they are used, and see docs/removing-secrets.md");
         }
     }
 
     /** Tells what is left to do after a commit has sealed values of a branch, for the first time or with another key. */
     static void afterResealing(ConfigRoot root, String branch, Consumer<String> notes) {
-        ofOtherBranches(root, branch, notes);
+        tellOfOtherBranches(root, branch, notes);
         notes.accept("exported files have the secrets as they were; export them again");
     }
 
     /** Names the branches whose secrets or key differ from those of one branch. */
-    static void ofOtherBranches(ConfigRoot root, String branch, Consumer<String> notes) {
+    private static void tellOfOtherBranches(ConfigRoot root, String branch, Consumer<String> notes) {
         Schema schema = root.branch(branch).head().schema();
         List<String> differing = root.branches().entrySet().stream()
                 .filter(other -> !root.at(other.getValue().id().toString())

@@ -75,10 +75,11 @@ final class SecretOptions {
         }
     }
 
-    /** Returns the private keys in the file of {@code --seal-with}; null if there are none. */
+    /** Returns the keys in the file of {@code --seal-with} if they have the private part of a key; else null. */
     @Nullable
-    Keyring keyring() {
-        return key == null ? null : key.keyring();
+    Keyring keyringWith(@Nullable String publicKey) {
+        Keyring keyring = key == null ? null : key.keyring();
+        return keyring == null || publicKey == null || keyring.find(Keyring.idOf(publicKey)) == null ? null : keyring;
     }
 
     /** Refuses a schema for the tree that has secrets and no usable key. */

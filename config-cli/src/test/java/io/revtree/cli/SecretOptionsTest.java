@@ -1,0 +1,141 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.Keyring;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Secrets and their key, as {@code init} and {@code schema} declare, change and print them. */
+class SecretOptionsTest {
+
+    private static final String LAB = """
+            syntax = "proto3";
+            import "revtree/options.proto";
+            message Lab { repeated User users = 1 [(revtree.child_node) = {key: "name"}]; }
+            message User { string name = 1; string password = 2; %s }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun revtree;
+
+    @BeforeEach
+    void nothingYet() {
+        revtree = new CommandLineRun(folder);
+    }
+
+    private CommandLineRun.Result init(String fields, String... options) {
+        String proto = revtree.file("lab.proto", LAB.formatted(fields)).toString();
+        return revtree.run(Stream.concat(Stream.of("init", "--root", "Lab", "--schema", proto), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private Keyring key(String name) {
+        return Keyring.generate(folder.resolve(name));
+    }
+
+    private static String file(Keyring key) {
+        return key.file().toString();
+    }
+
+    @Test
+    void theExampleOfTheManualSealsBothFields() throws IOException {
+        String manual = Files.readString(Path.of("../docs/secrets.md"));
+        String[] blocks = manual.substring(manual.indexOf("## Marking fields")).split("```(proto)?\n", -1);
+        revtree.file("lab.proto", "syntax = \"proto3\";\n" + blocks[1]);
+
+        List<CommandLineRun.Result> results = blocks[3]
+                .lines()
+                .map(line -> revtree.run(Stream.of(line.split(" ", -1))
+                        .skip(1)
+                        .map(word -> word.startsWith("lab.") ? folder.resolve(word).toString() : word)
+                        .toArray(String[]::new)))
+                .toList();
+
+        assertThat(results).hasSize(3).allMatch(result -> result.code() == 0);
+        assertThat(results.get(1).err()).contains("in plain text: User.token; revtree schema --secret marked");
+        revtree.run("add", "/users", "name=ann", "password=hunter2", "token=hunter3").succeeds();
+        assertThat(revtree.run("export").out()).contains("revtree:sealed:").doesNotContain("hunter");
+    }
+
+    @Test
+    void secretsNeedAKeyOfWhichThePublicPartIsEnough() {
+        String publicKey = key("lab.key").publicKey();
+        String cut = revtree.file("cut.pub", publicKey.substring(0, 40)).toString();
+        String whole = revtree.file("lab.pub", publicKey + "\n").toString();
+
+        init("", "--secret", "User.password").fails(1, "1 secret and no key", "revtree keygen");
+        init("", "--seal-with", cut).fails(1, "cut.pub is not a key file, and it is not a public key");
+        init("", "--secret", "a.b", "--no-secret", "a.b").fails(2, "name the same field");
+        var created = init(
+                "string token = 3 [debug_redact = true]; int32 pin = 4 [debug_redact = true];",
+                "--secret",
+                "marked",
+                "--seal-with",
+                whole);
+
+        assertThat(created.err().lines())
+                .singleElement()
+                .asString()
+                .contains("User.pin is sensitive, but is not made a secret", "int32");
+        assertThat(revtree.run("schema").out())
+                .contains("debug_redact = true, (revtree.secret) = true", "(revtree.sealing_key) = \"" + publicKey);
+    }
+
+    @Test
+    void markingSealsTheValuesAndTellsWhatStillHasThem() {
+        Keyring key = key("lab.key");
+        init("").commit();
+        revtree.run("add", "/users", "name=ann", "password=hunter2").commit();
+        revtree.run("branch", "old").succeeds();
+        revtree.run("schema", "--secret", "User.password").fails(1, "revtree keygen");
+
+        var planned = revtree.run("schema", "--secret", "User.password", "--seal-with", file(key), "--dry-run");
+        var done = revtree.run(
+                "schema", "--secret", "User.password", "--seal-with", file(key), "--expect", planned.changeId());
+
+        assertThat(planned.out().lines())
+                .containsExactly(
+                        "~ field User.password = 2: secret is on; was off",
+                        "~ message Lab: sealing_key is " + Keyring.idOf(key.publicKey()) + "; was none");
+        assertThat(done.err())
+                .containsSubsequence(
+                        "releases 0.1 and 0.2 cannot read a schema with secrets",
+                        "keep any plain values of User.password",
+                        "docs/removing-secrets.md",
+                        "other secrets or another key: old;",
+                        "export them again");
+        String sealed = revtree.run("export").out();
+        assertThat(planned + " " + done + sealed).contains("revtree:sealed:").doesNotContain("hunter2");
+
+        assertThat(revtree.run("schema", "--no-secret", "User.password").err()).contains("User.password stay sealed");
+        assertThat(revtree.run("export").out()).isEqualTo(sealed);
+    }
+
+    @Test
+    void onlySealWithReplacesTheKeyAndItNeedsTheOldOne() {
+        Keyring old = key("old.key");
+        Keyring next = key("next.key");
+        init("", "--secret", "User.password", "--seal-with", file(old)).commit();
+        revtree.run("add", "/users", "name=ann", "password=hunter2").succeeds();
+        Path printed = revtree.file("lab.proto", revtree.run("schema").out());
+
+        assertThat(revtree.run("schema", "--seal-with", file(next)).err())
+                .contains("needs the key " + Keyring.idOf(old.publicKey()), "--key-file");
+        assertThat(revtree.run("schema", "--seal-with", file(next), "--key-file", file(old)).err())
+                .contains("export them again");
+        Keyring newest = next.withNewKey();
+        assertThat(revtree.run("schema", "--seal-with", file(newest)).code()).isZero();
+
+        assertThat(revtree.run("schema", "--schema", printed.toString()).succeeds().out()).doesNotContain("sealing_key");
+        assertThat(revtree.run("export").out()).contains("revtree:sealed:" + Keyring.idOf(newest.publicKey()));
+    }
+}
