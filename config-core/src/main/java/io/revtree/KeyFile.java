@@ -36,6 +36,13 @@ record KeyFile(Path path) {
     /** Room for more than two thousand keys. */
     private static final int MAX_BYTES = 1 << 20;
 
+    KeyFile {
+        // Every other failure has the path, which would put this key into a log.
+        if (path.toString().contains("keyData")) {
+            throw new SecretException(null, "a key was given in place of the name of its file; give the name");
+        }
+    }
+
     /** The attributes that change when a file is rewritten or replaced. */
     record Version(@Nullable Object identity, FileTime modified, long size) {}
 

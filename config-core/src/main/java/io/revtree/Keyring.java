@@ -113,13 +113,12 @@ public final class Keyring {
     }
 
     /**
-     * Checks that the file has the key with which a schema seals secrets. A schema without a key passes.
+     * Checks that the file has the private key of a public key.
      *
-     * @param schema the schema of a state, as {@link ConfigSnapshot#schema} returns it
+     * @param publicKey the key that seals a tree, as {@code Schema.sealingKey} returns it; null passes
      * @throws SecretException if the file lacks that key
      */
-    public void checkOpens(Schema schema) {
-        String publicKey = schema.sealingKey();
+    public void checkOpens(@Nullable String publicKey) {
         if (publicKey != null && find(idOf(publicKey)) == null) {
             throw new SecretException(
                     null,

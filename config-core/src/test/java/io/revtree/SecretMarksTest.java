@@ -168,7 +168,7 @@ class SecretMarksTest {
 
     @Test
     void aKeyIsOneWord() {
-        assertThatThrownBy(schema(file()).sealWith("{ \"key\": 1 }")::build)
+        assertThatThrownBy(schema(file()).sealWith("{\"key\":1}")::build)
                 .hasMessageContaining("t.Root: its sealing_key is not a public key");
     }
 }

@@ -7,6 +7,7 @@ import io.revtree.cli.admin.GcCommand;
 import io.revtree.cli.admin.InitCommand;
 import io.revtree.cli.admin.KeygenCommand;
 import io.revtree.cli.admin.PruneCommand;
+import io.revtree.cli.admin.RekeyCommand;
 import io.revtree.cli.admin.SchemaCommand;
 import io.revtree.cli.admin.ServeCommand;
 import io.revtree.cli.admin.TokenCommand;
@@ -113,6 +114,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("serve", ServeCommand.class);
         COMMANDS.put("token", TokenCommand.class);
         COMMANDS.put("keygen", KeygenCommand.class);
+        COMMANDS.put("rekey", RekeyCommand.class);
         COMMANDS.put("copy", CopyCommand.class);
         COMMANDS.put("backup", BackupCommand.class);
         COMMANDS.put("prune", PruneCommand.class);

@@ -72,6 +72,17 @@ class ServerOptionTest {
     }
 
     @Test
+    void aServerTakesNoKeyFileFromItsCaller() {
+        revtree.with("REVTREE_KEY_FILE", folder.resolve("absent.key").toString());
+
+        revtree.run("set", "/", "name=keyless", "--dry-run", "--key-file", "absent.key")
+                .fails(2, "leave out --key-file");
+        assertThat(revtree.run("set", "/", "name=keyless", "--dry-run").err())
+                .startsWith("change ")
+                .hasLineCount(1);
+    }
+
+    @Test
     void aReadTokenCannotCommit() {
         revtree.with("REVTREE_TOKEN", served.reader()).run("set", "/", "name=x").fails(1, "write");
     }

@@ -50,6 +50,7 @@ class UsageTest {
                 "revert",
                 "watch",
                 "keygen",
+                "rekey",
                 "copy",
                 "backup",
                 "verify",

@@ -141,7 +141,8 @@ enum OwnerOption {
         @Override
         @Nullable
         String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            return value.chars().allMatch(c -> c > ' ' && c <= '~')
+            // The content of a key file does not match, so no mistake stores a private key.
+            return value.matches("[\\w:-]*")
                     ? unlessRoot(place, types)
                     : "its sealing_key is not a public key; give the word that revtree keygen prints";
         }

@@ -31,13 +31,7 @@ public final class Revealer implements ReadHooks {
         if (keyring == null) {
             throw new SecretException(null, "revealing needs the private key; give the key file, as with --key-file");
         }
-        String keyId = secrets.keyId();
-        if (keyId != null && keyring.find(keyId) == null) {
-            throw new SecretException(
-                    null,
-                    "the secrets are sealed with the key " + keyId + ", which " + keyring.file()
-                            + " lacks; use the file that has it");
-        }
+        keyring.checkOpens(secrets.schema().sealingKey());
         this.secrets = secrets;
         this.root = root;
         this.keyring = keyring;

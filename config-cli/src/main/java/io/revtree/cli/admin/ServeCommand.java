@@ -147,7 +147,7 @@ public final class ServeCommand extends StoreCommand {
                 JvmGcMetrics pauses = new JvmGcMetrics();
                 OpenTree tree = OpenTree.load(url, branch(), name, keyring, new RevtreeMetrics(registry))) {
             if (keyring != null) {
-                keyring.checkOpens(tree.root().head().schema());
+                keyring.checkOpens(tree.root().head().schema().sealingKey());
             }
             List.<MeterBinder>of(pauses, new JvmMemoryMetrics(), new ProcessorMetrics(), new UptimeMetrics())
                     .forEach(metrics -> metrics.bindTo(registry));

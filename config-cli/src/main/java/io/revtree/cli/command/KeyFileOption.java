@@ -74,7 +74,7 @@ public final class KeyFileOption {
             notes.accept(VARIABLE + " is ignored: " + ignored.getMessage());
         } else if (keyring != null) {
             try {
-                keyring.checkOpens(schema);
+                keyring.checkOpens(schema.sealingKey());
             } catch (SecretException e) {
                 notes.accept(String.valueOf(e.getMessage()));
             }

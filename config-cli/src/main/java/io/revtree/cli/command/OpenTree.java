@@ -35,7 +35,7 @@ public final class OpenTree implements AutoCloseable {
         try {
             ConfigRoot.Builder builder =
                     ConfigRoot.builder(store).branch(branch).author(author).observer(observer);
-            return new OpenTree(store, builder.load());
+            return new OpenTree(store, (keyring == null ? builder : builder.keyring(keyring)).load());
         } catch (Throwable e) {
             store.close();
             throw e;
