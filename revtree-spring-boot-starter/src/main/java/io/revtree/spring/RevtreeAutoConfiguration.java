@@ -4,14 +4,22 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
+import io.revtree.Keyring;
+import io.revtree.Schema;
+import io.revtree.SecretException;
+import io.revtree.spi.SecretCipher;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -49,6 +57,7 @@ public final class RevtreeAutoConfiguration {
             KvStore store,
             RevtreeProperties properties,
             Environment environment,
+            ObjectProvider<Keyring> keyring,
             ObjectProvider<ConfigObserver> observers,
             ObjectProvider<ConfigRootCustomizer> customizers) {
         Class<? extends Message> type = properties.rootType();
@@ -57,8 +66,10 @@ public final class RevtreeAutoConfiguration {
                     "revtree.root-type is not set; write the name of the class that protoc generated for the root of"
                             + " the tree");
         }
+        Message initial = GeneratedMessages.defaultInstance(type);
+        Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
         ConfigRoot.Builder builder =
-                ConfigRoot.builder(store).follow(properties.follow()).formatVersion(properties.formatVersion());
+                ConfigRoot.builder(store, schema).follow(properties.follow()).formatVersion(properties.formatVersion());
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {
@@ -66,7 +77,50 @@ public final class RevtreeAutoConfiguration {
         }
         observers.orderedStream().forEach(builder::observer);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.open(GeneratedMessages.defaultInstance(type));
+        return builder.open(initial);
+    }
+
+    /** Returns the schema of the root type, with the key for a new tree. An existing tree keeps its own key. */
+    private static Schema schema(Message root, @Nullable String publicKey, @Nullable Keyring keyring) {
+        Schema schema = Schema.of(root);
+        if (publicKey != null && !publicKey.isBlank()) {
+            return schema.toBuilder().sealWith(checked(publicKey.strip())).build();
+        }
+        return keyring == null || schema.secretFields().isEmpty()
+                ? schema
+                : schema.toBuilder().sealWith(keyring.publicKey()).build();
+    }
+
+    private static String checked(String publicKey) {
+        try {
+            SecretCipher.Encrypter unused = SecretCipher.load().encrypter(publicKey);
+            return publicKey;
+        } catch (IllegalArgumentException e) {
+            throw new SecretException(null, "revtree.public-key is wrong: " + e.getMessage());
+        }
+    }
+
+    /** Reads the key file. An empty property, by which a profile takes the file away, gives no bean. */
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnProperty("revtree.key-file")
+    @Nullable
+    Keyring revtreeKeyring(RevtreeProperties properties) {
+        String file = properties.keyFile();
+        return file == null || file.isBlank() ? null : Keyring.read(Path.of(file));
+    }
+
+    /** Gives the keys to the root, also to one that the application builds. */
+    @Bean
+    ConfigRootCustomizer revtreeKeyringCustomizer(ObjectProvider<Keyring> keyring) {
+        return builder -> keyring.ifAvailable(builder::keyring);
+    }
+
+    /** Ends the start if the key file is that of another tree. */
+    @Bean
+    InitializingBean revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
+        return () ->
+                keyring.ifAvailable(keys -> keys.checkOpens(root.head().schema().sealingKey()));
     }
 
     @Bean

@@ -16,6 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param follow whether reads show the commits of other processes without a refresh
  * @param retention which old commits are kept
  * @param formatVersion format version of the tree if the application creates it; 1 if programs of releases 0.1 and 0.2 must open it too
+ * @param keyFile file with the private keys that reveal secrets, as revtree keygen writes it
+ * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -24,14 +26,16 @@ public record RevtreeProperties(
         @Nullable String author,
         @DefaultValue("true") boolean follow,
         @DefaultValue Retention retention,
-        @DefaultValue("2") int formatVersion) {
+        @DefaultValue("2") int formatVersion,
+        @Nullable String keyFile,
+        @Nullable String publicKey) {
 
     /** Creates the properties. */
     @ConstructorBinding
     public RevtreeProperties {}
 
     /**
-     * Creates the properties with the default format version.
+     * Creates the properties with the default format version, and without keys.
      *
      * @param url URL of the store
      * @param rootType generated class of the tree's root message
@@ -45,7 +49,7 @@ public record RevtreeProperties(
             @Nullable String author,
             boolean follow,
             Retention retention) {
-        this(url, rootType, author, follow, retention, 2);
+        this(url, rootType, author, follow, retention, 2, null, null);
     }
 
     /**

@@ -20,7 +20,13 @@ class ConfigurationMetadataTest {
                     .readTree(Objects.requireNonNull(metadata))
                     .get("properties");
             assertThat(properties.findValuesAsText("name"))
-                    .contains("revtree.url", "revtree.root-type", "revtree.retention.age", "revtree.format-version");
+                    .contains(
+                            "revtree.url",
+                            "revtree.root-type",
+                            "revtree.retention.age",
+                            "revtree.format-version",
+                            "revtree.key-file",
+                            "revtree.public-key");
             assertThat(properties)
                     .allSatisfy(
                             property -> assertThat(property.path("description").asText())
