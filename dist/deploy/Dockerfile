@@ -3,6 +3,11 @@
 #   ./revtree --version
 #   docker build -t revtree -f dist/deploy/Dockerfile .
 #
+# A server that reveals secrets gets its key file at run time, never in the image. The file belongs to the user 10001, and has the mode 600.
+# Mount its folder, because revtree rekey replaces the file:
+#
+#   docker run -v /etc/revtree/keys:/run/keys:ro -e REVTREE_KEY_FILE=/run/keys/inventory.key revtree
+#
 # The base has Java 17 or newer and bash. Nothing runs during the build, so that it makes images for other platforms too.
 ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}

@@ -12,10 +12,12 @@ services:
     command: [serve, --listen, "0.0.0.0:7380", --behind-proxy, --host, "${REVTREE_HOST:-revtree}", --retention, 30d]
     environment:
       REVTREE_STORE: redis://redis/revtree
+      # REVTREE_KEY_FILE: /run/keys/inventory.key # to reveal secrets; a file of the user 10001 with the mode 600
     ports:
       - "127.0.0.1:7380:7380" # for the proxy with TLS
     volumes:
       - revtree:/var/lib/revtree
+      # - /etc/revtree/keys:/run/keys:ro
     read_only: true
     tmpfs: "/tmp:exec" # Java unpacks native libraries there
     cap_drop: [ALL]
