@@ -41,6 +41,7 @@ import io.revtree.cli.write.MvCommand;
 import io.revtree.cli.write.RestoreCommand;
 import io.revtree.cli.write.RevertCommand;
 import io.revtree.cli.write.RmCommand;
+import io.revtree.cli.write.SealCommand;
 import io.revtree.cli.write.SetCommand;
 import io.revtree.cli.write.UndoCommand;
 import java.util.Arrays;
@@ -99,6 +100,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("edit", EditCommand.class);
         COMMANDS.put("rm", RmCommand.class);
         COMMANDS.put("mv", MvCommand.class);
+        COMMANDS.put("seal", SealCommand.class);
         COMMANDS.put("log", LogCommand.class);
         COMMANDS.put("show", ShowCommand.class);
         COMMANDS.put("diff", DiffCommand.class);

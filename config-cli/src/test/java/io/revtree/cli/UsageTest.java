@@ -35,6 +35,7 @@ class UsageTest {
                 "edit",
                 "rm",
                 "mv",
+                "seal",
                 "refs",
                 "check",
                 "log",

@@ -141,4 +141,11 @@ final class Answers {
         }
         return value.toString();
     }
+
+    /** Returns the path and the field of each value that stayed sealed. */
+    static List<String> unrevealed(JsonObject unrevealed) {
+        return list(unrevealed, "values")
+                .map(value -> text(value, "path") + " " + text(value, "field"))
+                .toList();
+    }
 }

@@ -1,6 +1,7 @@
 package io.revtree.scenarios;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,6 +38,20 @@ interface Door {
     default JsonElement get(String path) {
         return get(path, "main", 0);
     }
+
+    /**
+     * A node with plain secrets.
+     *
+     * @param node the node
+     * @param unrevealed the path and the field of each value that stays sealed
+     */
+    record Revealed(JsonObject node, List<String> unrevealed) {}
+
+    /** Returns the newest own fields of a node with plain secrets. */
+    Revealed reveal(String path);
+
+    /** Returns the sealed text of a value, as JSON has it. */
+    String seal(String path, String field, String value);
 
     /** Returns the keys of a container. A further page is requested when the stream reaches it. */
     Stream<String> keys(String container, String revision);

@@ -33,7 +33,9 @@ import io.grpc.stub.MetadataUtils;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.GetSchemaResponse;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -68,6 +70,20 @@ final class GrpcDoor implements Door {
     public JsonElement get(String path, String revision, int depth) {
         return call("Get", Map.<String, Object>of("path", path, "at", revision, "depth", depth), revision)
                 .get("value");
+    }
+
+    @Override
+    public Revealed reveal(String path) {
+        JsonObject node = call("Get", Map.<String, Object>of("path", path, "reveal", true), "main");
+        return new Revealed(
+                node.getAsJsonObject("value"),
+                node.has("unrevealed") ? Answers.unrevealed(node.getAsJsonObject("unrevealed")) : List.of());
+    }
+
+    @Override
+    public String seal(String path, String field, String value) {
+        String bytes = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
+        return text(call("Seal", Map.of("path", path, "field", field, "value", bytes), "main"), "sealed");
     }
 
     @Override

@@ -43,6 +43,22 @@ record HttpDoor(URI server, String token) implements Door {
     }
 
     @Override
+    public Revealed reveal(String path) {
+        HttpResponse<Stream<String>> response = send(request("/v1/tree" + path + "?reveal=true"));
+        return new Revealed(
+                json(response.body()),
+                Answers.unrevealed(json(response.headers().firstValue("Revtree-Unrevealed").stream())));
+    }
+
+    @Override
+    public String seal(String path, String field, String value) {
+        HttpRequest.Builder request = request("/v1/seal" + query(and("path", path) + and("field", field)))
+                .header("Content-Type", "application/octet-stream")
+                .POST(BodyPublishers.ofString(value));
+        return text(json(send(request).body()), "sealed");
+    }
+
+    @Override
     public Stream<String> keys(String container, String revision) {
         return pages("/v1/tree" + container, and("at", revision), "items").map(item -> text(item, "key"));
     }
@@ -163,15 +179,21 @@ record HttpDoor(URI server, String token) implements Door {
 
     /** Sends a request, and returns the lines of its answer as they arrive. */
     private Stream<String> send(String method, String target, JsonElement body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + target))
-                .header("Authorization", "Bearer " + token)
-                .method(method, BodyPublishers.noBody());
+        HttpRequest.Builder request = request(target).method(method, BodyPublishers.noBody());
         if (!body.isJsonNull()) {
             request.method(method, BodyPublishers.ofString(body.toString()))
                     .header(
                             "Content-Type",
                             method.equals("PATCH") ? "application/merge-patch+json" : "application/json");
         }
+        return send(request).body();
+    }
+
+    private HttpRequest.Builder request(String target) {
+        return HttpRequest.newBuilder(URI.create(server + target)).header("Authorization", "Bearer " + token);
+    }
+
+    private static HttpResponse<Stream<String>> send(HttpRequest.Builder request) {
         HttpResponse<Stream<String>> response =
                 CLIENT.sendAsync(request.build(), BodyHandlers.ofLines()).join();
         if (response.statusCode() >= 300) {
@@ -181,7 +203,7 @@ record HttpDoor(URI server, String token) implements Door {
                     text(problem, "detail"),
                     Answers.lines(problem));
         }
-        return response.body();
+        return response;
     }
 
     private static JsonObject json(Stream<String> lines) {

@@ -32,6 +32,27 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
     }
 
     @Override
+    public Revealed reveal(String path) {
+        Result printed = shell.run("get", path, "--reveal");
+        List<String> named = printed.err()
+                .lines()
+                .filter(line -> line.startsWith("revtree: /"))
+                .map(line -> line.split(": ", 3)[1])
+                .toList();
+        if (printed.out().isEmpty() || named.isEmpty()) {
+            succeeded(printed);
+        } else {
+            assertThat(printed.code()).as(printed.command()).isEqualTo(1);
+        }
+        return new Revealed(JsonParser.parseString(printed.out()).getAsJsonObject(), named);
+    }
+
+    @Override
+    public String seal(String path, String field, String value) {
+        return succeeded(shell.runWith(value, "seal", path, field)).out().strip();
+    }
+
+    @Override
     public Stream<String> keys(String container, String revision) {
         return lines("ls", container, "--at", revision);
     }

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShellParityTest {
 
     private static final List<String> SCRIPTS =
-            List.of("reading", "writing", "merging", "values", "schemas", "pruned", "large", "rules");
+            List.of("reading", "writing", "merging", "values", "schemas", "pruned", "large", "rules", "secrets");
 
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
@@ -130,6 +130,13 @@ class ShellParityTest {
         stage = STAGES.nextWithRules(UnaryOperator.identity());
         caller = "ada";
         run("rules");
+    }
+
+    @Test
+    void bothShellsTreatSecretsAlike() throws IOException {
+        stage = STAGES.nextWithSecrets();
+        caller = "ada";
+        run("secrets");
     }
 
     @Test
@@ -241,6 +248,9 @@ class ShellParityTest {
                         arguments(redirection < 0 ? words : words.subList(0, redirection), own));
         List<String> moved = new ArrayList<>();
         String out = result.out().replace(own.toString(), "$DIR");
+        if (words.get(0).equals("seal")) {
+            out = out.replaceFirst(":[^:]+$", ":<random>");
+        }
         if (!tree.refs().equals(before)) {
             try (ConfigRoot root = tree.open()) {
                 Stream.of(root.branches(), root.tags())

@@ -7,6 +7,7 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
 import io.revtree.server.RevtreeServer;
@@ -41,6 +42,9 @@ final class Stage implements AutoCloseable {
     private final UnaryOperator<ConfigRoot.Builder> program;
     private @Nullable Served served;
 
+    /** The private key that the server and the shells of ada and admin have; null for a tree without secrets. */
+    private @Nullable Path keyFile;
+
     private record Served(ConfigRoot root, RevtreeServer server, ManagedChannel channel, Map<String, String> tokens) {}
 
     private Stage(Path folder, UnaryOperator<ConfigRoot.Builder> program) {
@@ -72,6 +76,22 @@ final class Stage implements AutoCloseable {
         return stage;
     }
 
+    /** Returns the tree of {@code vault.proto} and {@code vault.yaml}, whose secrets all begin with hunter. */
+    static Stage withSecrets(Path folder) {
+        Stage stage = new Stage(folder, UnaryOperator.identity());
+        stage.keyFile = Keyring.generate(folder.resolve("tree.key")).file();
+        stage.administer(
+                "init",
+                "--schema",
+                stage.file("vault.proto", resource("vault.proto")),
+                "--root",
+                "vault.Root",
+                "--seal-with",
+                stage.keyFile.toString());
+        stage.administer("import", stage.file("vault.yaml", resource("vault.yaml")), "-m", "start");
+        return stage;
+    }
+
     /**
      * Returns an exact copy of a store, with its deleted branches and unreachable objects.
      *
@@ -87,7 +107,14 @@ final class Stage implements AutoCloseable {
     }
 
     Stage copy(UnaryOperator<ConfigRoot.Builder> settings) {
-        return copyOf(store, folder, settings);
+        Stage copy = copyOf(store, folder, settings);
+        copy.keyFile = keyFile;
+        return copy;
+    }
+
+    /** Takes the private key from the server, which has not started yet, and from the shells. */
+    void loseKey() {
+        keyFile = null;
     }
 
     Door door(Door.Kind kind, String caller) {
@@ -100,7 +127,12 @@ final class Stage implements AutoCloseable {
     }
 
     CommandLineRun storeShell(String caller) {
-        return new CommandLineRun(folder).with("REVTREE_STORE", url).with("REVTREE_AUTHOR", caller);
+        return new CommandLineRun(folder)
+                .with("REVTREE_STORE", url)
+                .with("REVTREE_AUTHOR", caller)
+                .with(
+                        "REVTREE_KEY_FILE",
+                        keyFile != null && List.of("ada", "admin").contains(caller) ? keyFile.toString() : "");
     }
 
     CommandLineRun serverShell(String caller) {
@@ -180,7 +212,8 @@ final class Stage implements AutoCloseable {
                 "ben", file.add("ben", Role.WRITE),
                 "ada", file.add("ada", Role.ADMIN),
                 "rita", file.add("rita", Role.READ));
-        ConfigRoot root = program.apply(ConfigRoot.builder(store)).load();
+        ConfigRoot.Builder builder = program.apply(ConfigRoot.builder(store));
+        ConfigRoot root = (keyFile == null ? builder : builder.keyring(Keyring.read(keyFile))).load();
         RevtreeServer server = RevtreeServer.builder(root).port(0).tokens(file).start();
         URI uri = server.uri();
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(

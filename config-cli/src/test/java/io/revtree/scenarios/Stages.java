@@ -29,6 +29,7 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     private @Nullable Path folder;
     private @Nullable Stage sample;
     private @Nullable Stage ruled;
+    private @Nullable Stage sealed;
 
     /**
      * Returns a new copy of the sample tree, until the end of the test.
@@ -47,6 +48,14 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
         return untilEndOfTest(ruled.copy(settings));
     }
 
+    /** Returns a new copy of the tree {@link Stage#withSecrets with secrets}, until the end of the test. */
+    Stage nextWithSecrets() {
+        if (sealed == null) {
+            sealed = Stage.withSecrets(Objects.requireNonNull(folder));
+        }
+        return untilEndOfTest(sealed.copy(UnaryOperator.identity()));
+    }
+
     /** Returns a copy of another tree, until the end of the test. */
     Stage copyOf(KvStore store) {
         return untilEndOfTest(Stage.copyOf(store, Objects.requireNonNull(folder), UnaryOperator.identity()));
@@ -60,6 +69,7 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
         System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server.requests", "warn");
+        System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server.reveals", "warn");
         folder = Files.createTempDirectory("scenarios");
         sample = Stage.sample(folder);
     }
@@ -74,9 +84,7 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     public void afterAll(ExtensionContext context) throws IOException {
         closing.forEach(CompletableFuture::join);
         Objects.requireNonNull(sample).close();
-        if (ruled != null) {
-            ruled.close();
-        }
+        Stream.of(ruled, sealed).filter(Objects::nonNull).forEach(Stage::close);
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(folder))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
-import io.revtree.InvalidPathException;
 import io.revtree.RuleViolationException;
 import io.revtree.SealedText;
 import io.revtree.SecretException;
@@ -45,7 +44,7 @@ public final class SingleSecret {
         Message own = stored == null ? place.type().defaultInstance() : stored.message();
         NestedValue node =
                 NestedValue.of(new ValueTypes(root, list -> null), own).refusingChildren(field);
-        NestedValue target = node.toEdit(withNewElements(node, field));
+        NestedValue target = node.toEditWithNewElements(field);
         List<SecretValue> probed = secrets == null ? List.of() : plainIn(secrets, place, target);
         if (secrets == null || probed.size() != 1) {
             throw new SecretException(
@@ -80,25 +79,6 @@ public final class SingleSecret {
             throw new RuleViolationException(violations, violations.size());
         }
         return made.bytes().toStringUtf8();
-    }
-
-    /** Returns a path in which {@code [+]} stands for each element that the node lacks, since a file may be ahead of the tree. */
-    private static FieldPath withNewElements(NestedValue node, FieldPath field) {
-        FieldPath path = FieldPath.NODE;
-        for (FieldPath.Step step : field.steps()) {
-            boolean isElement = step instanceof FieldPath.Index || step instanceof FieldPath.Match;
-            path = path.with(isElement && !exists(node, path.with(step)) ? new FieldPath.Append() : step);
-        }
-        return path;
-    }
-
-    private static boolean exists(NestedValue node, FieldPath path) {
-        try {
-            NestedValue found = node.toEdit(path);
-            return found.value() != null || found.isEntry();
-        } catch (InvalidPathException e) {
-            return false;
-        }
     }
 
     /** Returns the plain secrets of the node when the target holds a text. */

@@ -235,6 +235,25 @@ public final class NestedValue implements FieldValue {
         return find(path, true);
     }
 
+    /** Returns a place as {@link #toEdit} does, with a new element for each one that is missing: a file may be ahead of the tree. */
+    public NestedValue toEditWithNewElements(FieldPath path) {
+        FieldPath found = FieldPath.NODE;
+        for (FieldPath.Step step : path.steps()) {
+            boolean isElement = step instanceof FieldPath.Index || step instanceof FieldPath.Match;
+            found = found.with(isElement && !has(found.with(step)) ? new FieldPath.Append() : step);
+        }
+        return toEdit(found);
+    }
+
+    private boolean has(FieldPath path) {
+        try {
+            NestedValue found = toEdit(path);
+            return found.value != null || found.isEntry();
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
     private NestedValue find(FieldPath path, boolean isEdited) {
         NestedValue found = this;
         Deque<FieldPath.Step> rest = new ArrayDeque<>(path.steps());

@@ -43,7 +43,7 @@ final class HttpApi extends Handler.Abstract {
     private final SiteGuard site;
     private final Logins logins;
     private final Limits limits;
-    private final Function<String, TreeService> trees;
+    private final Function<Caller, TreeService> trees;
     private final Routes routes;
     private final LoginResource login;
     private final Readiness readiness;
@@ -54,7 +54,7 @@ final class HttpApi extends Handler.Abstract {
             SiteGuard site,
             Logins logins,
             Limits limits,
-            Function<String, TreeService> trees,
+            Function<Caller, TreeService> trees,
             Routes routes,
             LoginResource login,
             Readiness readiness,
@@ -97,7 +97,7 @@ final class HttpApi extends Handler.Abstract {
                 responses.send(open, request, response, callback);
             } else {
                 Caller caller = logins.caller(request);
-                admit(new Call(request, caller, trees.apply(caller.name()), limits.body(), memory), response, callback);
+                admit(new Call(request, caller, trees.apply(caller), limits.body(), memory), response, callback);
             }
         } catch (RuntimeException | IOException e) {
             responses.fail(e, request, response, callback);

@@ -23,6 +23,7 @@ import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
 import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
+import io.revtree.service.TreeService;
 import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
@@ -39,6 +40,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -298,14 +300,14 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         /**
-         * Lets everybody in who reaches the server, with all rights. Only for a server that no other machine reaches,
+         * Lets everybody in who reaches the server, with all rights but that to reveal secrets. Only for a server that no other machine reaches,
          * unless {@link #unsafe} is set too.
          *
          * @param author the author of all commits
          * @return this builder
          */
         public Builder withoutLogin(String author) {
-            Caller caller = new Caller(author, Role.ADMIN, false);
+            Caller caller = new Caller(author, Role.ADMIN, false, () -> true, true);
             logins.add(request -> caller);
             hasLogin = false;
             return this;
@@ -461,6 +463,8 @@ public final class RevtreeServer implements AutoCloseable {
             MemoryBudget budget = new MemoryBudget(heapBytes, memoryWaitMillis, () -> jetty);
             Limits limits = new Limits(jetty, budget, new BodyLimit(bodyBytesMax, bodyBytesPerSecond));
             RootService service = new RootService(root, isStrict);
+            RevealLog reveals = new RevealLog(metrics);
+            Function<Caller, TreeService> trees = caller -> service.as(caller.name(), caller.mayReveal(), reveals);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches();
             StoreResource storeResource = new StoreResource(store, budget);
@@ -471,8 +475,8 @@ public final class RevtreeServer implements AutoCloseable {
                     storeResource,
                     metrics == null ? null : metrics::scrape);
             HttpResponses responses = new HttpResponses(site, limits, service);
-            HttpApi api = new HttpApi(site, callers, limits, service::as, routes, login, readiness, responses);
-            GrpcHandler grpc = new GrpcHandler(jetty, site, callers, limits, service::as, watches, readiness::isReady);
+            HttpApi api = new HttpApi(site, callers, limits, trees, routes, login, readiness, responses);
+            GrpcHandler grpc = new GrpcHandler(jetty, site, callers, limits, trees, watches, readiness::isReady);
             Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
             jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols)));
             jetty.setErrorHandler(responses::sendError);

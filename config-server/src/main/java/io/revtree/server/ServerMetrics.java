@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -47,6 +48,13 @@ public final class ServerMetrics {
         Gauge.builder("revtree.server.watches", open::getAsInt)
                 .description("Open watches")
                 .register(registry);
+    }
+
+    /** Shows the number of reads with plain secrets from now on, and returns the action that counts one. */
+    Runnable revealCounter() {
+        return Counter.builder("revtree.server.reveals")
+                .description("Reads with plain secrets")
+                .register(registry)::increment;
     }
 
     /** Records a request that has ended. */

@@ -26,6 +26,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -54,8 +56,14 @@ class OpenApiTest {
     private static final Set<String> PROBES = Set.of("/livez", "/readyz");
 
     private final ServerMetrics metrics = new ServerMetrics(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
-    private final ServedNetwork network =
-            new ServedNetwork(builder -> builder.withoutLogin("anna").metrics(metrics));
+    private final ServedNetwork network;
+
+    OpenApiTest(@TempDir Path folder) {
+        network = new ServedNetwork(
+                ServedNetwork.memory(),
+                store -> ServedNetwork.createWithSecrets(store, folder),
+                builder -> builder.withoutLogin("anna").metrics(metrics));
+    }
 
     /** One method of one path. */
     private record Operation(String path, String method, JsonObject description) {

@@ -3,6 +3,8 @@ package io.revtree.server;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
+import io.revtree.Schema;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.store.KvStore;
@@ -14,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -53,13 +56,25 @@ final class ServedNetwork implements AutoCloseable {
     }
 
     private static ConfigRoot create(KvStore store) {
-        return ConfigRoot.create(
-                store,
-                Network.newBuilder()
-                        .setName("north")
-                        .addDevices(Device.newBuilder().setId("olt-01").setVlan(7))
-                        .addDevices(Device.newBuilder().setId("olt-02").setVlan(8))
-                        .build());
+        return ConfigRoot.create(store, network());
+    }
+
+    private static Network network() {
+        return Network.newBuilder()
+                .setName("north")
+                .addDevices(Device.newBuilder().setId("olt-01").setVlan(7))
+                .addDevices(Device.newBuilder().setId("olt-02").setVlan(8))
+                .build();
+    }
+
+    /** Creates a network in which the vendor of a device is a secret, and opens it with a new key in a folder. */
+    static ConfigRoot createWithSecrets(KvStore store, Path folder) {
+        Keyring keys = Keyring.generate(folder.resolve("tree.key"));
+        Schema schema = Schema.builder(Network.getDefaultInstance())
+                .secret(Device.getDescriptor().getFullName() + ".vendor")
+                .sealWith(keys.publicKey())
+                .build();
+        return ConfigRoot.builder(store, schema).keyring(keys).create(network());
     }
 
     /** Opens an empty store in memory. */

@@ -1,5 +1,7 @@
 package io.revtree.service;
 
+import com.google.protobuf.ByteString;
+import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
@@ -9,6 +11,9 @@ import io.revtree.service.request.WriteOptions;
 
 /** The newest state of a branch when it was asked for. A front end reads a request by its schema, and then writes. */
 public interface TreeHead extends TreeState {
+
+    /** The greatest value that {@link #seal} takes, in bytes. */
+    int SEALED_BYTES_MAX = 1 << 20;
 
     /** Returns the name of the branch. */
     String branch();
@@ -22,4 +27,13 @@ public interface TreeHead extends TreeState {
      * @throws RequestException if the request makes no sense, or one of its conditions does not hold
      */
     Outcome write(Write write, WriteOptions options);
+
+    /**
+     * Seals a value for one field with the key of the branch, and commits nothing. The node need not exist.
+     *
+     * @param plain the bytes of the value; those of a string in UTF-8
+     * @return the sealed text as JSON and YAML have it: for a bytes field, in base64. Empty for an empty value
+     * @throws RuleViolationException if the value breaks a rule of the field
+     */
+    String seal(String path, FieldPath field, ByteString plain);
 }

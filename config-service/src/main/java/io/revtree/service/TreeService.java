@@ -64,6 +64,9 @@ public interface TreeService {
      */
     List<ConfigChange> summary(Commit commit, @Nullable String path, int max);
 
+    /** Returns whether the caller may reveal secrets, and the service has a private key. */
+    boolean canReveal();
+
     /** Returns whether the commit of a transaction has landed. */
     boolean landed(TransactionId transaction);
 

@@ -1,6 +1,5 @@
 package io.revtree.service;
 
-import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.FoundNode;
@@ -11,6 +10,7 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
 import io.revtree.Reference;
 import io.revtree.Schema;
+import io.revtree.SecretException;
 import io.revtree.Violations;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * One commit of a tree, read by the schema that is stored with it. A depth is a number of levels of children, or -1 for all.
  * Streams read while they are consumed, and must be closed. Thread-safe.
  */
-public interface TreeState {
+public interface TreeState extends NodeReader {
 
     /** Returns the commit. */
     Commit commit();
@@ -47,18 +47,18 @@ public interface TreeState {
     /** Returns whether there is a node at a path. */
     boolean exists(String path);
 
-    /** Returns a node. */
-    Message get(String path, int depth);
-
-    /**
-     * Returns one value among the own fields of a node. A field without presence has its default.
-     *
-     * @throws NodeNotFoundException if the value is unset
-     * @throws RequestException if the type has no such field, or a list has no such element
-     */
+    @Override
     default NestedValue get(String path, FieldPath field) {
         return NodeValues.present(path, NodeValues.of(schema(), get(path, 0)), field);
     }
+
+    /**
+     * Returns a reader of this state with plain secrets. A server logs each of its reads.
+     *
+     * @param unrevealed takes each value that is read and stays sealed
+     * @throws SecretException if there is no private key, or a wrong one; at a server, the first read throws
+     */
+    NodeReader revealing(Unrevealed unrevealed);
 
     /** Returns the entity tag of a node or a container, which a {@link Condition} can require. */
     ContentTag tag(String path, int depth);
@@ -74,9 +74,6 @@ public interface TreeState {
 
     /** Returns one page of the keys of a container. */
     Page<String> keys(String container, PageRequest page);
-
-    /** Returns the children in a container, in the order of their keys. */
-    Stream<Message> list(String container, int depth);
 
     /**
      * Returns the nodes that a search finds, in the order of their paths.

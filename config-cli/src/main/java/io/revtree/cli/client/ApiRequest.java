@@ -1,5 +1,6 @@
 package io.revtree.cli.client;
 
+import com.google.protobuf.ByteString;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -17,7 +18,8 @@ final class ApiRequest {
     private final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final Map<String, String> parameters = new HashMap<>();
-    private String body = "";
+    private byte[] body = {};
+    private boolean isHarmless;
     private boolean hasTimeout = true;
 
     ApiRequest(String method, String route) {
@@ -55,8 +57,15 @@ final class ApiRequest {
     }
 
     ApiRequest body(String json) {
-        body = json;
+        body = json.getBytes(StandardCharsets.UTF_8);
         return header("Content-Type", "application/json");
+    }
+
+    /** Sets a body of plain bytes, for a request that changes nothing. */
+    ApiRequest harmlessBody(ByteString bytes) {
+        body = bytes.toByteArray();
+        isHarmless = true;
+        return header("Content-Type", "application/octet-stream");
     }
 
     /** Lets the answer take any time, for a request that reads a whole tree and may find nothing to send. */
@@ -88,11 +97,11 @@ final class ApiRequest {
     }
 
     byte[] body() {
-        return body.getBytes(StandardCharsets.UTF_8);
+        return body;
     }
 
     /** Returns whether the request can change the tree, so that a lost answer leaves its outcome unknown. */
     boolean isWrite() {
-        return !method.equals("GET") && !parameters.containsKey("dry_run");
+        return !isHarmless && !method.equals("GET") && !parameters.containsKey("dry_run");
     }
 }

@@ -1,6 +1,8 @@
 package io.revtree.cli.client;
 
 import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
+import io.revtree.FieldPath;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.Write;
@@ -28,5 +30,16 @@ final class RemoteHead extends RemoteState implements TreeHead {
     public Outcome write(Write write, WriteOptions options) {
         return connection.json(
                 requests.of(write, options, branch), answer -> answers.outcome(answer, options.changesMax()));
+    }
+
+    @Override
+    public String seal(String path, FieldPath field, ByteString plain) {
+        return connection.json(
+                new ApiRequest("POST", "/v1/seal")
+                        .with("path", path)
+                        .with("field", field)
+                        .with("branch", branch)
+                        .harmlessBody(plain),
+                answer -> Answers.text(answer, "sealed"));
     }
 }

@@ -14,10 +14,12 @@ import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.Violations;
 import io.revtree.service.ChildSummary;
+import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
+import io.revtree.service.Unrevealed;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
@@ -59,11 +61,11 @@ class RemoteState implements TreeState {
         this.schema = answers.schemas().named(state);
     }
 
-    private ApiRequest read(String route, @Nullable String path) {
+    ApiRequest read(String route, @Nullable String path) {
         return ApiRequest.get("/v1/" + route).with("path", path).with("at", commit.id());
     }
 
-    private ApiRequest content(String path, int depth) {
+    ApiRequest content(String path, int depth) {
         return read("tree", path).with("depth", Math.max(depth, -1));
     }
 
@@ -95,6 +97,11 @@ class RemoteState implements TreeState {
     @Override
     public Message get(String path, int depth) {
         return connection.json(content(path, depth).with("container", false), answers::node);
+    }
+
+    @Override
+    public NodeReader revealing(Unrevealed unrevealed) {
+        return new RemoteReveals(this, unrevealed);
     }
 
     @Override
@@ -145,12 +152,21 @@ class RemoteState implements TreeState {
 
     @Override
     public Stream<Message> list(String container, int depth) {
+        return list(container, depth, false, page -> {});
+    }
+
+    /** Returns the children in a container, and shows each page to an action. */
+    Stream<Message> list(String container, int depth, boolean reveals, Consumer<JsonObject> pageAction) {
         return pages(
                         (@Nullable JsonObject last) -> content(container, depth)
                                 .with("container", true)
                                 .with("etag", false)
+                                .flag("reveal", reveals)
                                 .with("after", last == null ? null : Answers.text(last, "key")),
-                        page -> Answers.list(page, "items", item -> item))
+                        page -> {
+                            pageAction.accept(page);
+                            return Answers.list(page, "items", item -> item);
+                        })
                 .map(item -> answers.node(Answers.member(item, "value")));
     }
 

@@ -164,6 +164,14 @@ public final class ServerClient implements TreeService, AutoCloseable {
     }
 
     @Override
+    public boolean canReveal() {
+        return checked()
+                .json(
+                        ApiRequest.get("/v1/caller"),
+                        caller -> Answers.member(caller, "can_reveal").getAsBoolean());
+    }
+
+    @Override
     public boolean landed(TransactionId transaction) {
         return checked()
                 .json(

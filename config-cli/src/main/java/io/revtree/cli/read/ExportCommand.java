@@ -3,6 +3,7 @@ package io.revtree.cli.read;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  revtree export --at before-upgrade > network.json",
             "  revtree export /devices/olt-01 --format yaml > olt.yaml"
         })
-public final class ExportCommand extends ReadCommand {
+public final class ExportCommand extends RevealingCommand {
 
     @Parameters(paramLabel = "PATH", arity = "0..1", description = "The node; by default /.")
     private String path = "/";
@@ -34,7 +35,7 @@ public final class ExportCommand extends ReadCommand {
     private Format format = Format.JSON;
 
     @Override
-    void read(TreeConnection tree, TreeState state, Output out) {
-        out.line(tree.json().whole(state.get(path, -1), format));
+    void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
+        out.line(tree.json().whole(content.get(path, -1), format));
     }
 }

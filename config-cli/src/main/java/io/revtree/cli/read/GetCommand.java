@@ -7,6 +7,7 @@ import io.revtree.cli.format.Format;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.Output;
 import io.revtree.json.JsonCodec;
+import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.NodeValues;
 import io.revtree.value.NestedValue;
@@ -28,9 +29,10 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree get /devices/olt-01 --deep",
-            "  revtree get /devices/olt-01 --field labels.site"
+            "  revtree get /devices/olt-01 --field labels.site",
+            "  revtree get /devices/olt-01 --field password --reveal --key-file tree.key"
         })
-public final class GetCommand extends ReadCommand {
+public final class GetCommand extends RevealingCommand {
 
     @Parameters(paramLabel = "PATH", description = "The node or container.")
     private String path = "";
@@ -61,7 +63,7 @@ public final class GetCommand extends ReadCommand {
     }
 
     @Override
-    void read(TreeConnection tree, TreeState state, Output out) {
+    void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
         if (depth.levels < 0) {
             throw usage("--depth must be 0 or more, not " + depth.levels);
         }
@@ -70,17 +72,17 @@ public final class GetCommand extends ReadCommand {
             if (levels != 0) {
                 throw usage("--field names one of the node's own values; leave out --depth and --deep");
             }
-            NestedValue value = state.get(path, NodeValues.path(field));
+            NestedValue value = content.get(path, NodeValues.path(field));
             out.line(text(value.element(), terminal().hasReader()));
             return;
         }
         Format format = given == null ? Format.JSON : given;
         Json json = tree.json();
         if (!state.place(path).isContainer()) {
-            out.line(json.pretty(state.get(path, levels), format));
+            out.line(json.pretty(content.get(path, levels), format));
             return;
         }
-        try (Stream<Message> children = state.list(path, levels)) {
+        try (Stream<Message> children = content.list(path, levels)) {
             children.forEach(child -> out.line(format == Format.YAML ? json.yamlElement(child) : json.line(child)));
         }
     }

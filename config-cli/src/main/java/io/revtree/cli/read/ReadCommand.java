@@ -24,9 +24,14 @@ abstract class ReadCommand extends ServiceCommand {
 
     @Override
     protected final void run(Output out) {
-        try (TreeConnection tree = openToRead()) {
+        try (TreeConnection tree = open()) {
             read(tree, tree.at(at), out);
         }
+    }
+
+    /** Opens the tree. */
+    TreeConnection open() {
+        return openToRead();
     }
 
     abstract void read(TreeConnection tree, TreeState state, Output out);

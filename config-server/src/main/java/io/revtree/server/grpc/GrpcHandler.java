@@ -51,14 +51,14 @@ public final class GrpcHandler extends Handler.Wrapper {
     private final SiteGuard site;
     private final Logins logins;
     private final Limits limits;
-    private final Function<String, TreeService> trees;
+    private final Function<Caller, TreeService> trees;
     private final Health health;
     private final GrpcServlet servlet;
 
     /**
      * Creates the entry.
      *
-     * @param trees returns the tree as the caller of a name sees it
+     * @param trees returns the tree as a caller sees it
      * @param isReady returns whether the store can be read
      */
     public GrpcHandler(
@@ -66,7 +66,7 @@ public final class GrpcHandler extends Handler.Wrapper {
             SiteGuard site,
             Logins logins,
             Limits limits,
-            Function<String, TreeService> trees,
+            Function<Caller, TreeService> trees,
             Watches watches,
             BooleanSupplier isReady) {
         this.site = site;
@@ -131,7 +131,7 @@ public final class GrpcHandler extends Handler.Wrapper {
             return;
         }
         Caller caller = logins.caller(request);
-        exchange.logIn(caller, trees.apply(caller.name()));
+        exchange.logIn(caller, trees.apply(caller));
         if (Reflection.has(exchange.method())) {
             inPlace(limits.reads(), exchange, () -> servlet.pass(exchange, AdmittedRequest.streaming(exchange)));
         } else {

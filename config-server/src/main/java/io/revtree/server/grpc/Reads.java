@@ -18,11 +18,13 @@ import io.revtree.server.message.Fields;
 import io.revtree.server.message.LeafMessages;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.service.Unrevealed;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.LogArguments;
 import io.revtree.service.request.RefKind;
@@ -68,19 +70,24 @@ final class Reads {
         TreeState state = tree.at(optional(request.getAt()));
         String path = required("path", request.getPath());
         int depth = Fields.depth(request.getDepth());
+        Unrevealed unrevealed = new Unrevealed();
+        NodeReader reader = request.getReveal() ? state.revealing(unrevealed) : state;
         Node.Builder node = Node.newBuilder();
         if (request.getField().isEmpty()) {
-            node.setValue(Any.pack(state.get(path, depth)));
+            node.setValue(Any.pack(reader.get(path, depth)));
         } else if (depth != 0) {
             throw RequestException.malformed("field names one of the node's own values; leave depth unset");
         } else {
-            NestedValue value = state.get(path, NodeValues.path(request.getField()));
+            NestedValue value = reader.get(path, NodeValues.path(request.getField()));
             node.setJson(value.json());
             if (value.value() instanceof Message message) {
                 node.setValue(Any.pack(message));
             }
         }
-        return node.setEtag(state.tag(path, depth).toString())
+        if (unrevealed.count() > 0) {
+            node.setUnrevealed(TreeMessages.unrevealed(unrevealed));
+        }
+        return node.setEtag(request.getReveal() ? "" : state.tag(path, depth).toString())
                 .setCommit(state.commit().id().toString())
                 .build();
     }
@@ -96,9 +103,14 @@ final class Reads {
                 container.toString(), new PageRequest(after, Fields.limit(request.getLimit()), request.getBegins()));
         String commit = state.commit().id().toString();
         ListResponse.Builder response = ListResponse.newBuilder().setCommit(commit);
+        Unrevealed unrevealed = new Unrevealed();
+        NodeReader reader = request.getReveal() ? state.revealing(unrevealed) : state;
         for (String key : page.items()) {
-            Message child = state.get(container.with(key).toString(), depth);
+            Message child = reader.get(container.with(key).toString(), depth);
             response.addItems(Item.newBuilder().setKey(key).setValue(Any.pack(child)));
+        }
+        if (unrevealed.count() > 0) {
+            response.setUnrevealed(TreeMessages.unrevealed(unrevealed));
         }
         if (!page.isLast()) {
             response.setNext(

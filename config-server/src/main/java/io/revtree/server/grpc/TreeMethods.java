@@ -33,6 +33,7 @@ import io.revtree.v1.TreeProtos.ListRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
 import io.revtree.v1.TreeProtos.RestoreRequest;
+import io.revtree.v1.TreeProtos.SealRequest;
 import io.revtree.v1.TreeProtos.SearchRequest;
 import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.ShowRequest;
@@ -45,6 +46,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +66,8 @@ final class TreeMethods {
 
     private static List<ServerMethodDefinition<?, ?>> all(GrpcWatches watches) {
         return List.of(
-                read("Get", GetRequest.getDefaultInstance(), Reads::get),
-                read("List", ListRequest.getDefaultInstance(), Reads::list),
+                revealingRead("Get", GetRequest.getDefaultInstance(), GetRequest::getReveal, Reads::get),
+                revealingRead("List", ListRequest.getDefaultInstance(), ListRequest::getReveal, Reads::list),
                 read("Find", FindRequest.getDefaultInstance(), Reads::find),
                 read("Search", SearchRequest.getDefaultInstance(), Reads::search),
                 read("Log", LogRequest.getDefaultInstance(), Reads::log),
@@ -81,6 +83,7 @@ final class TreeMethods {
                 write("Merge", MergeRequest.getDefaultInstance(), Writes::merge),
                 write("Revert", MergeRequest.getDefaultInstance(), Writes::revert),
                 write("CherryPick", MergeRequest.getDefaultInstance(), Writes::cherryPick),
+                write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
                 write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
                 write("CreateBranch", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.BRANCH)),
@@ -118,6 +121,17 @@ final class TreeMethods {
         return method(name, prototype, (request, out) -> {
             send(translation.apply(Exchange.current().tree(), request), out);
             out.onCompleted();
+        });
+    }
+
+    /** Returns a read that can reveal secrets. A caller who may not is refused before the tree is read. */
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> revealingRead(
+            String name, Q prototype, Predicate<Q> reveals, BiFunction<TreeService, Q, Message> translation) {
+        return read(name, prototype, (tree, request) -> {
+            if (reveals.test(request)) {
+                Exchange.current().caller().requireMayReveal();
+            }
+            return translation.apply(tree, request);
         });
     }
 

@@ -33,6 +33,8 @@ import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
 import io.revtree.v1.TreeProtos.RestoreRequest;
+import io.revtree.v1.TreeProtos.SealRequest;
+import io.revtree.v1.TreeProtos.SealResponse;
 import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.UndoRequest;
 import java.util.ArrayList;
@@ -202,5 +204,14 @@ final class Writes {
                 throw RequestException.malformed(name + " is not a valid " + expected + ": " + e.getMessage());
             }
         }
+    }
+
+    static SealResponse seal(Exchange exchange, SealRequest request) {
+        String sealed = exchange.head(request.getBranch())
+                .seal(
+                        required("path", request.getPath()),
+                        NodeValues.path(required("field", request.getField())),
+                        request.getValue());
+        return SealResponse.newBuilder().setSealed(sealed).build();
     }
 }

@@ -125,15 +125,7 @@ public final class Call {
      * @throws HttpFault if it has another one, is not UTF-8, or was not received
      */
     String body(String type) {
-        String given = header(HttpHeader.CONTENT_TYPE.asString());
-        if (!bodyType().equals(type)) {
-            throw new HttpFault(
-                    415,
-                    FaultKind.INVALID,
-                    (given == null ? "the request has no Content-Type" : "the body is " + given) + "; send "
-                            + "Content-Type: " + type);
-        }
-        byte[] bytes = received();
+        byte[] bytes = bytes(type);
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -142,6 +134,24 @@ public final class Call {
         } catch (CharacterCodingException e) {
             throw new HttpFault(400, FaultKind.INVALID, "the body is not UTF-8", e);
         }
+    }
+
+    /**
+     * Returns the body as it was sent.
+     *
+     * @param type the media type that it must have
+     * @throws HttpFault if it has another one, or was not received
+     */
+    public byte[] bytes(String type) {
+        String given = header(HttpHeader.CONTENT_TYPE.asString());
+        if (!bodyType().equals(type)) {
+            throw new HttpFault(
+                    415,
+                    FaultKind.INVALID,
+                    (given == null ? "the request has no Content-Type" : "the body is " + given) + "; send "
+                            + "Content-Type: " + type);
+        }
+        return received();
     }
 
     /**

@@ -53,7 +53,9 @@ public record SiteGuard(Set<String> hosts, Set<String> origins) {
         if (origin != null && origins.contains(origin)) {
             response.getHeaders()
                     .put("Access-Control-Allow-Origin", origin)
-                    .put("Access-Control-Expose-Headers", "ETag, Location, Retry-After, Revtree-Commit");
+                    .put(
+                            "Access-Control-Expose-Headers",
+                            "ETag, Location, Retry-After, Revtree-Commit, Revtree-Unrevealed");
         }
     }
 

@@ -14,8 +14,14 @@ import java.util.function.BooleanSupplier;
  * @param role what the caller may do
  * @param byCookie whether a cookie proves this, which browsers also send with requests of other pages
  * @param login returns whether the login that proves this still holds
+ * @param isAnonymous whether the server lets everybody in under this name
  */
-public record Caller(String name, Role role, boolean byCookie, BooleanSupplier login) {
+public record Caller(String name, Role role, boolean byCookie, BooleanSupplier login, boolean isAnonymous) {
+
+    /** Creates a caller who has proven the name. */
+    public Caller(String name, Role role, boolean byCookie, BooleanSupplier login) {
+        this(name, role, byCookie, login, false);
+    }
 
     /** Creates a caller whose login ends with the server. */
     public Caller(String name, Role role, boolean byCookie) {
@@ -43,6 +49,30 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
         }
         if (options.keepsViolations()) {
             require(Role.ADMIN, "keeping violations");
+        }
+    }
+
+    /**
+     * Returns whether the caller may read plain secrets, and commit with the private key. An anonymous admin may not: every user
+     * of the machine is one, also those who cannot read the key file.
+     *
+     * @return true for an admin who has logged in
+     */
+    public boolean mayReveal() {
+        return role.includes(Role.ADMIN) && !isAnonymous;
+    }
+
+    /**
+     * Refuses a caller who {@link #mayReveal may not reveal}.
+     *
+     * @throws Refusal if the caller may not
+     */
+    public void requireMayReveal() {
+        if (!mayReveal()) {
+            require(Role.ADMIN, "revealing secrets");
+            throw new Refusal(
+                    Reason.FORBIDDEN,
+                    "a server without logins reveals no secrets; start it without no-login, and use a token with the role admin");
         }
     }
 

@@ -56,7 +56,11 @@ public final class Sessions implements Login {
             callers.put(
                     cookie,
                     new Caller(
-                            caller.name(), caller.role(), true, () -> callerOf(cookie) != null && caller.isLoggedIn()));
+                            caller.name(),
+                            caller.role(),
+                            true,
+                            () -> callerOf(cookie) != null && caller.isLoggedIn(),
+                            caller.isAnonymous()));
         }
         return cookie;
     }

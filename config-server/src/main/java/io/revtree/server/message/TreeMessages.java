@@ -13,6 +13,7 @@ import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.RepeatedNodes;
+import io.revtree.service.Unrevealed;
 import io.revtree.service.WatchEvent;
 import io.revtree.v1.TreeProtos;
 import java.time.Instant;
@@ -156,5 +157,14 @@ public final class TreeMessages {
         if (value != null) {
             field.accept(Any.pack(value));
         }
+    }
+
+    /** Returns the values that stayed sealed. */
+    public static TreeProtos.Unrevealed unrevealed(Unrevealed unrevealed) {
+        return TreeProtos.Unrevealed.newBuilder()
+                .setCount(unrevealed.count())
+                .addAllValues(
+                        unrevealed.first().stream().map(TreeMessages::violation).toList())
+                .build();
     }
 }

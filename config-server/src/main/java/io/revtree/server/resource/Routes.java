@@ -39,7 +39,7 @@ public final class Routes {
     /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
     public Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable Supplier<String> metrics) {
         all = new ArrayList<>(List.of(
-                new Route("GET", "/v1/tree/*", READ, TreeResource::get),
+                new Route("GET", "/v1/tree/*", READ, TreeRead::reply),
                 new Route("PUT", "/v1/tree/*", WRITE, TreeResource::put),
                 new Route("PATCH", "/v1/tree/*", WRITE, TreeResource::patch),
                 new Route("POST", "/v1/tree/*", WRITE, TreeResource::add),
@@ -53,6 +53,7 @@ public final class Routes {
                 new Route("GET", "/v1/references", READ, RulesResource::references),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),
                 new Route("POST", "/v1/parse", WRITE, ParseResource::reply),
+                new Route("POST", "/v1/seal", WRITE, SealResource::reply),
                 new Route("GET", "/v1/log", READ, HistoryResource::log),
                 new Route("GET", "/v1/diff", READ, HistoryResource::diff),
                 new Route("GET", "/v1/blame", READ, HistoryResource::blame),

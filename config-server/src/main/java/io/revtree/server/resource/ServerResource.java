@@ -26,6 +26,8 @@ public final class ServerResource {
                 .value(call.caller().name())
                 .name("role")
                 .value(call.caller().role().name().toLowerCase(Locale.ROOT))
+                .name("can_reveal")
+                .value(call.tree().canReveal())
                 .name("session")
                 .value(Sessions.isInSession(call.request()))
                 .name("branch")

@@ -8,40 +8,26 @@ import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
-import io.revtree.PageRequest;
-import io.revtree.json.JsonCodec;
-import io.revtree.json.JsonSink;
 import io.revtree.json.JsonSource;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
-import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
-import io.revtree.server.http.ValueForm;
 import io.revtree.service.Outcome;
-import io.revtree.service.Page;
 import io.revtree.service.Place;
-import io.revtree.service.TreeState;
-import io.revtree.service.json.BinaryValues;
-import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
-import io.revtree.service.yaml.YamlWriter;
-import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes and containers of the tree: {@code /v1/tree/PATH}. */
+/** The writes to nodes and containers: {@code /v1/tree/PATH}. {@link TreeRead} has the reads. */
 public final class TreeResource {
 
     private static final String PATCH_TYPE = "application/merge-patch+json";
@@ -49,7 +35,7 @@ public final class TreeResource {
     private TreeResource() {}
 
     /** Returns the path in the tree, from the URL's path as it was sent, or else from the parameter {@code path}. */
-    private static String path(Call call) {
+    static String path(Call call) {
         String inUrl = call.path().substring(TreeUrl.PREFIX.length());
         String parameter = call.parameters().text("path");
         if (parameter == null) {
@@ -62,108 +48,10 @@ public final class TreeResource {
     }
 
     /** Returns the value inside the node that the parameter {@code field} names; null for the whole node. */
-    private static @Nullable FieldPath field(Call call) {
+    static @Nullable FieldPath field(Call call) {
         String field = call.parameters().text("field");
         return field == null ? null : NodeValues.path(field);
     }
-
-    // Reads
-
-    /** Answers with a node, or with one page of a container. The parameter {@code container} demands one of them. */
-    public static Reply get(Call call) {
-        String path = path(call);
-        TreeState state = call.state();
-        FieldPath field = field(call);
-        if (field != null) {
-            return value(call, state, path, field);
-        }
-        Parameters parameters = call.parameters();
-        int depth = parameters.depth();
-        Place place = state.place(path);
-        boolean isContainer = parameters.text("container") == null ? place.isContainer() : parameters.flag("container");
-        PageRequest page = isContainer ? parameters.page() : null;
-        boolean isTagged = parameters.text("etag") == null || parameters.flag("etag");
-        boolean isYaml = isYaml(call);
-        parameters.refuseOthers();
-        if (isYaml && isContainer) {
-            throw HttpFault.badRequest(
-                    "a container has no YAML; read one of its children, or its owner with depth=all");
-        }
-
-        Supplier<Reply> content = () -> page == null
-                ? node(call, state.get(path, depth), isYaml)
-                : list(call, state, place.path(), depth, page, isTagged);
-        if (isContainer != place.isContainer()) {
-            return content.get(); // which the service refuses, also for an absent node
-        }
-        String tag = isTagged ? state.tag(path, depth).toString() : null;
-        Reply reply = tag != null && Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get();
-        return (tag == null ? reply : reply.tagged(tag)).showing(state.commit()).with("Vary", BinaryValues.HEADER);
-    }
-
-    /** Answers with one value of a node, and with the tag of the node's own fields. */
-    private static Reply value(Call call, TreeState state, String path, FieldPath field) {
-        boolean isYaml = isYaml(call);
-        call.parameters().refuseOthers();
-        NestedValue value = state.get(path, field);
-        String tag = state.tag(path, 0).toString();
-        Reply reply = Preconditions.isKnown(call, tag)
-                ? Reply.empty(304)
-                : isYaml
-                        ? yaml(out -> out.value(value.element()))
-                        : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n");
-        return reply.tagged(tag).showing(state.commit());
-    }
-
-    private static boolean isYaml(Call call) {
-        return switch (Objects.requireNonNullElse(call.parameters().text("format"), "json")) {
-            case "json" -> false;
-            case "yaml" -> true;
-            default -> throw HttpFault.badRequest("the format is json or yaml");
-        };
-    }
-
-    private static Reply yaml(Consumer<JsonSink> content) {
-        YamlWriter out = new YamlWriter();
-        content.accept(out);
-        return Reply.text(Reply.YAML, out + "\n");
-    }
-
-    private static Reply node(Call call, Message node, boolean isYaml) {
-        if (isYaml) {
-            return yaml(out -> call.tree().codec().write(node, false, out));
-        }
-        return ValueForm.of(call.request()).isBinary()
-                ? Reply.json(out -> call.json().node(out, node))
-                : Reply.text(Reply.JSON, call.tree().codec().pretty(node) + "\n");
-    }
-
-    private static Reply list(
-            Call call, TreeState state, ConfigPath container, int depth, PageRequest page, boolean isTagged) {
-        Page<String> keys = state.keys(container.toString(), page);
-        TreeJson json = call.json();
-        return Reply.object(out -> {
-            out.name("items").beginArray();
-            for (String key : keys.items()) {
-                out.beginObject();
-                out.name("key").value(key);
-                json.member(out, "value", state.get(container.with(key).toString(), depth));
-                out.endObject();
-            }
-            out.endArray();
-            if (!keys.isLast()) {
-                String url = call.link(TreeUrl.of(container));
-                out.name("next")
-                        .value(url
-                                + (url.contains("?") ? "&" : "?")
-                                + TreeUrl.nextPage(state.commit(), keys.last(), page)
-                                + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth))
-                                + (isTagged ? "" : "&etag=false"));
-            }
-        });
-    }
-
-    // Writes
 
     /** Replaces the own fields of a node, or with {@code depth=all} everything below it too; or creates the node. */
     public static Reply put(Call call) {

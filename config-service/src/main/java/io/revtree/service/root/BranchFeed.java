@@ -79,7 +79,7 @@ final class BranchFeed implements Feed {
         if (event instanceof Skipped skipped) {
             return new WatchEvent.Changed(skipped.to(), skipped.from(), skipped.changes());
         }
-        return new WatchEvent.Replaced(new SnapshotState(root, ((Resync) event).snapshot(), codec));
+        return new WatchEvent.Replaced(new SnapshotState(root, ((Resync) event).snapshot(), codec, RevealRight.NONE));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.revtree.service.root;
 
+import com.google.protobuf.ByteString;
 import io.revtree.ChangeId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
@@ -17,11 +18,15 @@ import io.revtree.PreparedCommit;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.NodeValues;
 import io.revtree.store.StoreException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +40,25 @@ final class BranchHead extends SnapshotState implements TreeHead {
 
     private final ConfigBranch branch;
 
-    BranchHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec) {
-        super(root, branch.refresh(), codec);
+    BranchHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec, RevealRight right) {
+        super(root, branch.refresh(), codec, right);
         this.branch = branch;
     }
 
     @Override
     public String branch() {
         return branch.name();
+    }
+
+    @Override
+    public String seal(String path, FieldPath field, ByteString plain) {
+        if (plain.size() > SEALED_BYTES_MAX) {
+            throw RequestException.unfit("the value has more than " + SEALED_BYTES_MAX + " bytes; seal a smaller one");
+        }
+        String text = NodeValues.checked(() -> snapshot.seal(path, field.toString(), plain));
+        return SecretField.isBytes(this, path, field)
+                ? Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII))
+                : text;
     }
 
     @Override

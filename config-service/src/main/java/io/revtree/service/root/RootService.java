@@ -17,6 +17,7 @@ import io.revtree.json.JsonCodec;
 import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.Reveal;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
@@ -26,6 +27,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The service on an open root, which it does not close. Thread-safe. */
@@ -34,9 +36,10 @@ public final class RootService implements TreeService {
     private final ConfigRoot root;
     private final CommitOptions options;
     private final JsonCodec codec;
+    private final RevealRight right;
 
     /**
-     * Creates a service whose commits have the root's author.
+     * Creates a service whose commits have the root's author. Its user has the root, and so may reveal what that can.
      *
      * @param isStrict whether edits of READ_ONLY fields are refused
      */
@@ -45,18 +48,35 @@ public final class RootService implements TreeService {
                 root,
                 isStrict ? CommitOptions.standard().strict() : CommitOptions.standard(),
                 JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes)
-                        .withSecrets(type -> root.schemaOf(type).secretFields()));
+                        .withSecrets(type -> root.schemaOf(type).secretFields()),
+                new RevealRight("", true, reveal -> {}));
     }
 
-    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec) {
+    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec, RevealRight right) {
         this.root = root;
         this.options = options;
         this.codec = codec;
+        this.right = right;
     }
 
-    /** Returns the service for one caller, who is the author of its commits. The call is cheap enough for each request. */
+    /** Returns the service for a caller who may not reveal. */
     public TreeService as(String caller) {
-        return new RootService(root, options.author(caller), codec);
+        return as(caller, false, reveal -> {});
+    }
+
+    /**
+     * Returns the service for one caller, who is the author of its commits. The call is cheap enough for each request.
+     *
+     * @param mayReveal whether the caller may reveal; the commits of other callers are made without the private key
+     * @param log takes each read with plain secrets, before its values are returned
+     */
+    public TreeService as(String caller, boolean mayReveal, Consumer<Reveal> log) {
+        return new RootService(root, options.author(caller), codec, new RevealRight(caller, mayReveal, log));
+    }
+
+    @Override
+    public boolean canReveal() {
+        return right.isGranted() && root.hasKeyring();
     }
 
     @Override
@@ -70,12 +90,12 @@ public final class RootService implements TreeService {
 
     @Override
     public TreeHead head(@Nullable String branch) {
-        return new BranchHead(root, branch(branch).with(options), codec);
+        return new BranchHead(root, branch(branch).with(right.restrict(options)), codec, right);
     }
 
     @Override
     public TreeState at(@Nullable String revision) {
-        return new SnapshotState(root, revision == null ? root.refresh() : root.at(revision), codec);
+        return new SnapshotState(root, revision == null ? root.refresh() : root.at(revision), codec, right);
     }
 
     @Override

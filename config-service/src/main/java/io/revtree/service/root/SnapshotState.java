@@ -21,10 +21,12 @@ import io.revtree.Violations;
 import io.revtree.json.JsonCodec;
 import io.revtree.schema.ChildField;
 import io.revtree.service.ChildSummary;
+import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
+import io.revtree.service.Unrevealed;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
@@ -45,11 +47,13 @@ class SnapshotState implements TreeState {
     final ConfigRoot root;
     final ConfigSnapshot snapshot;
     final JsonCodec codec;
+    private final RevealRight right;
 
-    SnapshotState(ConfigRoot root, ConfigSnapshot snapshot, JsonCodec codec) {
+    SnapshotState(ConfigRoot root, ConfigSnapshot snapshot, JsonCodec codec, RevealRight right) {
         this.root = root;
         this.snapshot = snapshot;
         this.codec = codec;
+        this.right = right;
     }
 
     @Override
@@ -75,6 +79,11 @@ class SnapshotState implements TreeState {
     @Override
     public Message get(String path, int depth) {
         return snapshot.get(path, depth);
+    }
+
+    @Override
+    public NodeReader revealing(Unrevealed unrevealed) {
+        return new RevealingReader(root, snapshot, right, unrevealed);
     }
 
     @Override

@@ -1,0 +1,55 @@
+package io.revtree.cli.read;
+
+import io.revtree.cli.command.KeyFileOption;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.PrivateOutput;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.NodeReader;
+import io.revtree.service.TreeState;
+import io.revtree.service.Unrevealed;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that prints the content of nodes, and with {@code --reveal} their plain secrets. */
+abstract class RevealingCommand extends ReadCommand {
+
+    @Option(
+            names = "--reveal",
+            description =
+                    "Print secrets in the clear. It needs --key-file with --store, and the role admin with --server."
+                            + " A file that stdout goes to is made private.")
+    private boolean reveals;
+
+    @Mixin
+    private KeyFileOption key = new KeyFileOption();
+
+    @Override
+    final TreeConnection open() {
+        if (key.isGiven() && !reveals) {
+            throw usage("--key-file is for revealing secrets; add --reveal, or leave it out");
+        }
+        return reveals ? openToReveal(key) : openToRead();
+    }
+
+    @Override
+    final void read(TreeConnection tree, TreeState state, Output out) {
+        if (!reveals) {
+            print(tree, state, state, out);
+            return;
+        }
+        PrivateOutput.restrict(terminal());
+        Unrevealed unrevealed = new Unrevealed();
+        print(tree, state, state.revealing(unrevealed), out);
+        if (unrevealed.count() > 0) {
+            out.flush();
+            unrevealed.first().forEach(value -> note(Text.plain(value.toString())));
+            throw new CommandFault(
+                    Text.count(unrevealed.count(), "secret stays", "secrets stay") + " sealed; all else is printed");
+        }
+    }
+
+    /** Prints the content that a reader of the state gives. */
+    abstract void print(TreeConnection tree, TreeState state, NodeReader content, Output out);
+}

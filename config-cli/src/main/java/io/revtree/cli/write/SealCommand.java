@@ -1,0 +1,71 @@
+package io.revtree.cli.write;
+
+import com.google.protobuf.ByteString;
+import io.revtree.FieldPath;
+import io.revtree.RuleViolationException;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.SecretInput;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.SecretField;
+import io.revtree.service.TreeHead;
+import io.revtree.service.value.NodeValues;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code seal} command, which prints the sealed text of a value that it reads from stdin. */
+@Command(
+        name = "seal",
+        description = {
+            "Seal stdin for one secret field, and print the text for a file or for set. Nothing is committed.",
+            "On a terminal, the value is asked for and not shown. A string loses one newline at its end; bytes stay as they are.",
+            "The text is valid only at this field of this node, which need not exist yet. No private key is needed."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree set /devices/olt-01 password=\"$(revtree seal /devices/olt-01 password)\"",
+            "  revtree seal /devices/olt-01 tls.private_key < key.pem"
+        })
+public final class SealCommand extends ServiceCommand {
+
+    @Parameters(index = "0", paramLabel = "PATH", description = "The node.")
+    private String path = "";
+
+    @Parameters(index = "1", paramLabel = "FIELD", description = "The secret field, such as users[0].password.")
+    private String field = "";
+
+    @Override
+    protected void run(Output out) {
+        try (TreeConnection tree = openToRead()) {
+            FieldPath place = NodeValues.path(field);
+            // A wrong field is refused before the user types a value.
+            String unused = tree.head().seal(path, place, ByteString.EMPTY);
+            boolean isBytes = SecretField.isBytes(tree.head(), path, place);
+            ByteString value = ByteString.copyFrom(
+                    SecretInput.read(terminal(), Text.plain(path + " " + place) + ": ", TreeHead.SEALED_BYTES_MAX));
+            value = isBytes ? value : withoutLineEnd(value);
+            if (value.isEmpty()) {
+                throw new CommandFault(
+                        "the value is empty, and an empty secret is not sealed; give the value on stdin");
+            }
+            out.line(tree.head().seal(path, place, value));
+        } catch (RuleViolationException e) {
+            // A caller's $(...) must not take the violations for the text.
+            e.violations().forEach(violation -> note(Text.plain(violation.toString())));
+            throw new CommandFault("nothing was sealed", e);
+        }
+    }
+
+    private static ByteString withoutLineEnd(ByteString text) {
+        for (String end : List.of("\r\n", "\n")) {
+            if (text.endsWith(ByteString.copyFromUtf8(end))) {
+                return text.substring(0, text.size() - end.length());
+            }
+        }
+        return text;
+    }
+}

@@ -1,0 +1,160 @@
+package io.revtree.server.resource;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
+import io.revtree.PageRequest;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSink;
+import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpFault;
+import io.revtree.server.http.Parameters;
+import io.revtree.server.http.Preconditions;
+import io.revtree.server.http.Reply;
+import io.revtree.server.http.TreeUrl;
+import io.revtree.server.http.ValueForm;
+import io.revtree.service.NodeReader;
+import io.revtree.service.Page;
+import io.revtree.service.Place;
+import io.revtree.service.TreeState;
+import io.revtree.service.Unrevealed;
+import io.revtree.service.json.BinaryValues;
+import io.revtree.service.json.TreeJson;
+import io.revtree.service.json.UnrevealedJson;
+import io.revtree.service.yaml.YamlWriter;
+import io.revtree.value.NestedValue;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One read of a node, a value in it or a page of a container: {@code GET /v1/tree/PATH}. Used by one thread. */
+final class TreeRead {
+
+    private final Call call;
+    private final String path;
+    private final boolean reveals;
+    private final TreeState state;
+    private final Unrevealed unrevealed = new Unrevealed();
+
+    private TreeRead(Call call) {
+        this.call = call;
+        this.path = TreeResource.path(call);
+        this.reveals = call.parameters().flag("reveal");
+        if (reveals) {
+            call.caller().requireMayReveal();
+        }
+        this.state = call.state();
+    }
+
+    static Reply reply(Call call) {
+        TreeRead read = new TreeRead(call);
+        FieldPath field = TreeResource.field(call);
+        Reply reply = field == null ? read.place() : read.value(field);
+        return (read.reveals ? read.withSecrets(reply) : reply).showing(read.state.commit());
+    }
+
+    private NodeReader reader() {
+        return reveals ? state.revealing(unrevealed) : state;
+    }
+
+    /** Keeps an answer with plain secrets out of all caches, and names the values that it has sealed. */
+    private Reply withSecrets(Reply reply) {
+        Reply uncached = reply.with("Cache-Control", "no-store");
+        return unrevealed.count() == 0 ? uncached : uncached.with(UnrevealedJson.HEADER, UnrevealedJson.of(unrevealed));
+    }
+
+    /** Answers with a node, or with one page of a container. The parameter {@code container} demands one of them. */
+    private Reply place() {
+        Parameters parameters = call.parameters();
+        int depth = parameters.depth();
+        Place place = state.place(path);
+        boolean isContainer = parameters.text("container") == null ? place.isContainer() : parameters.flag("container");
+        PageRequest page = isContainer ? parameters.page() : null;
+        boolean isTagged = parameters.text("etag") == null || parameters.flag("etag");
+        boolean isYaml = isYaml();
+        parameters.refuseOthers();
+        if (isYaml && isContainer) {
+            throw HttpFault.badRequest(
+                    "a container has no YAML; read one of its children, or its owner with depth=all");
+        }
+        Supplier<Reply> content = () ->
+                page == null ? node(reader().get(path, depth), isYaml) : list(place.path(), depth, page, isTagged);
+        if (isContainer != place.isContainer()) {
+            return content.get(); // which the service refuses, also for an absent node
+        }
+        return (isTagged ? tagged(depth, content) : content.get()).with("Vary", BinaryValues.HEADER);
+    }
+
+    /** Answers with one value of a node, and with the tag of the node's own fields. */
+    private Reply value(FieldPath field) {
+        boolean isYaml = isYaml();
+        call.parameters().refuseOthers();
+        NestedValue value = reader().get(path, field);
+        return tagged(
+                0,
+                () -> isYaml
+                        ? yaml(out -> out.value(value.element()))
+                        : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n"));
+    }
+
+    /** Answers with the entity tag, and with the content unless the client has it. Plain secrets have no tag. */
+    private Reply tagged(int depth, Supplier<Reply> content) {
+        if (reveals) {
+            return content.get();
+        }
+        String tag = state.tag(path, depth).toString();
+        return (Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get()).tagged(tag);
+    }
+
+    private boolean isYaml() {
+        return switch (Objects.requireNonNullElse(call.parameters().text("format"), "json")) {
+            case "json" -> false;
+            case "yaml" -> true;
+            default -> throw HttpFault.badRequest("the format is json or yaml");
+        };
+    }
+
+    private static Reply yaml(Consumer<JsonSink> content) {
+        YamlWriter out = new YamlWriter();
+        content.accept(out);
+        return Reply.text(Reply.YAML, out + "\n");
+    }
+
+    private Reply node(Message node, boolean isYaml) {
+        if (isYaml) {
+            return yaml(out -> call.tree().codec().write(node, false, out));
+        }
+        return ValueForm.of(call.request()).isBinary()
+                ? Reply.json(out -> call.json().node(out, node))
+                : Reply.text(Reply.JSON, call.tree().codec().pretty(node) + "\n");
+    }
+
+    private Reply list(ConfigPath container, int depth, PageRequest page, boolean isTagged) {
+        Page<String> keys = state.keys(container.toString(), page);
+        TreeJson json = call.json();
+        NodeReader reader = reader();
+        return Reply.object(out -> {
+            out.name("items").beginArray();
+            for (String key : keys.items()) {
+                out.beginObject();
+                out.name("key").value(key);
+                json.member(out, "value", reader.get(container.with(key).toString(), depth));
+                out.endObject();
+            }
+            out.endArray();
+            if (unrevealed.count() > 0) {
+                out.name(UnrevealedJson.MEMBER).jsonValue(UnrevealedJson.of(unrevealed));
+            }
+            if (!keys.isLast()) {
+                String url = call.link(TreeUrl.of(container));
+                out.name("next")
+                        .value(url
+                                + (url.contains("?") ? "&" : "?")
+                                + TreeUrl.nextPage(state.commit(), keys.last(), page)
+                                + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth))
+                                + (isTagged ? "" : "&etag=false")
+                                + (reveals ? "&reveal=true" : ""));
+            }
+        });
+    }
+}

@@ -1,0 +1,26 @@
+package io.revtree.service;
+
+import com.google.protobuf.Message;
+import io.revtree.FieldPath;
+import io.revtree.NodeNotFoundException;
+import io.revtree.service.request.RequestException;
+import io.revtree.value.NestedValue;
+import java.util.stream.Stream;
+
+/** The content of one commit, with sealed or with plain secrets. A depth is a number of levels of children, or -1 for all. */
+public interface NodeReader {
+
+    /** Returns a node. */
+    Message get(String path, int depth);
+
+    /**
+     * Returns one value among the own fields of a node. A field without presence has its default.
+     *
+     * @throws NodeNotFoundException if the value is unset
+     * @throws RequestException if the type has no such field, or a list has no such element
+     */
+    NestedValue get(String path, FieldPath field);
+
+    /** Returns the children in a container, in the order of their keys. The stream must be closed. */
+    Stream<Message> list(String container, int depth);
+}
