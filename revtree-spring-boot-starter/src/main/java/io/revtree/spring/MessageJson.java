@@ -8,7 +8,9 @@ import io.revtree.FieldValue;
 import io.revtree.json.JsonCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** JSON of protobuf messages, as the command line of Revtree prints and reads it. Thread-safe. */
@@ -16,12 +18,17 @@ final class MessageJson {
 
     private final JsonCodec codec;
 
-    /** Knows the types of the root's schema, which a field of type Any can hold. */
-    MessageJson(@Nullable Class<? extends Message> rootType) {
+    /**
+     * Knows the types of the root's schema, which a field of type Any can hold.
+     *
+     * @param secretFields returns the full names of the fields whose values an error must not quote; asked only for an error
+     */
+    MessageJson(@Nullable Class<? extends Message> rootType, Supplier<Set<String>> secretFields) {
         codec = new JsonCodec(
-                rootType == null
-                        ? Any.getDescriptor()
-                        : GeneratedMessages.defaultInstance(rootType).getDescriptorForType());
+                        rootType == null
+                                ? Any.getDescriptor()
+                                : GeneratedMessages.defaultInstance(rootType).getDescriptorForType())
+                .withSecrets(type -> secretFields.get());
     }
 
     String write(Message message) {

@@ -23,7 +23,9 @@ import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,7 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** JSON of messages and of what has messages in it, with both versions of Jackson. */
 class JacksonModulesTest {
 
-    private static final MessageJson JSON = new MessageJson(Network.class);
+    private static final MessageJson JSON =
+            new MessageJson(Network.class, () -> Set.of("access.AdapterConfig.endpoints"));
 
     private static final Adapter ADAPTER = Adapter.newBuilder()
             .setId("a")
@@ -50,6 +53,16 @@ class JacksonModulesTest {
         String write(Object value);
 
         <T> T read(String text, Class<T> type);
+    }
+
+    @ParameterizedTest
+    @MethodSource("mappers")
+    void anErrorDoesNotQuoteASecret(Mapper mapper) {
+        assertThatThrownBy(() -> mapper.read("{\"config\":{\"endpoints\":\"hunter2\"}}", Adapter.class))
+                .hasStackTraceContaining("the value stands where a list belongs")
+                .extracting(Throwables::getStackTrace)
+                .asString()
+                .doesNotContain("hunter2");
     }
 
     static Stream<Mapper> mappers() {
