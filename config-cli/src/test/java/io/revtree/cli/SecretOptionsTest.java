@@ -56,13 +56,15 @@ class SecretOptionsTest {
                 .lines()
                 .map(line -> revtree.run(Stream.of(line.split(" ", -1))
                         .skip(1)
-                        .map(word -> word.startsWith("lab.") ? folder.resolve(word).toString() : word)
+                        .map(word ->
+                                word.startsWith("lab.") ? folder.resolve(word).toString() : word)
                         .toArray(String[]::new)))
                 .toList();
 
         assertThat(results).hasSize(3).allMatch(result -> result.code() == 0);
         assertThat(results.get(1).err()).contains("in plain text: User.token; revtree schema --secret marked");
-        revtree.run("add", "/users", "name=ann", "password=hunter2", "token=hunter3").succeeds();
+        revtree.run("add", "/users", "name=ann", "password=hunter2", "token=hunter3")
+                .succeeds();
         assertThat(revtree.run("export").out()).contains("revtree:sealed:").doesNotContain("hunter");
     }
 
@@ -130,12 +132,16 @@ class SecretOptionsTest {
 
         assertThat(revtree.run("schema", "--seal-with", file(next)).err())
                 .contains("needs the key " + Keyring.idOf(old.publicKey()), "--key-file");
-        assertThat(revtree.run("schema", "--seal-with", file(next), "--key-file", file(old)).err())
+        assertThat(revtree.run("schema", "--seal-with", file(next), "--key-file", file(old))
+                        .err())
                 .contains("export them again");
         Keyring newest = next.withNewKey();
         assertThat(revtree.run("schema", "--seal-with", file(newest)).code()).isZero();
 
-        assertThat(revtree.run("schema", "--schema", printed.toString()).succeeds().out()).doesNotContain("sealing_key");
+        assertThat(revtree.run("schema", "--schema", printed.toString())
+                        .succeeds()
+                        .out())
+                .doesNotContain("sealing_key");
         assertThat(revtree.run("export").out()).contains("revtree:sealed:" + Keyring.idOf(newest.publicKey()));
     }
 }

@@ -163,7 +163,8 @@ public final class SchemaCommand extends ServiceCommand {
     protected void run(Output out) {
         boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
         boolean lacksFiles = files.isEmpty() && !(includes.isEmpty() && children.isEmpty());
-        boolean commits = dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven() || keyFile.isGiven();
+        boolean commits =
+                dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven() || keyFile.isGiven();
         if (lacksFiles || (changes() ? prints : commits)) {
             throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
                     + " the options for merges, rules and secrets change the schema with or without it;"
@@ -283,7 +284,6 @@ public final class SchemaCommand extends ServiceCommand {
                         .load()) {
             if (ConfigRoot.formatVersion(store) > 1) {
                 noteLockedOut(stored, result);
-                sealing.tellLockedOut(this::note);
             }
             stored.changesTo(newer).forEach(out::line);
             merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
@@ -329,10 +329,15 @@ public final class SchemaCommand extends ServiceCommand {
     /** Tells of the programs that cannot write the branch any longer. */
     private void noteLockedOut(Schema stored, Schema newer) {
         boolean gainsRules = newer.hasRules() && !stored.hasRules();
-        if (gainsRules || (newer.isDeepMerge() && !stored.isDeepMerge())) {
-            note("programs of releases 0.1 and 0.2 cannot read a schema with " + (gainsRules ? "rules" : "deep merges")
+        boolean gainsSecrets = newer.sealingKey() != null
+                && stored.sealingKey() == null
+                && stored.secretFields().isEmpty();
+        if (gainsRules || gainsSecrets || (newer.isDeepMerge() && !stored.isDeepMerge())) {
+            String feature = gainsRules ? "rules" : gainsSecrets ? "secrets" : "deep merges";
+            note("programs of releases 0.1 and 0.2 cannot read a schema with " + feature
                     + "; any that still runs fails on this branch from this commit on, and commits nothing"
-                    + (gainsRules ? ". Later programs need config-rules to commit" : ""));
+                    + (gainsRules ? ". Later programs need config-rules to commit" : "")
+                    + (gainsSecrets ? ". Writing a secret needs config-secrets" : ""));
         }
     }
 

@@ -25,31 +25,28 @@ final class SecretNotes {
         this.changes = stored.secretChangesTo(result);
     }
 
-    /** Tells of the programs that cannot write the branch any longer. */
-    void tellLockedOut(Consumer<String> notes) {
-        if (result.sealingKey() != null && stored.sealingKey() == null && stored.secretFields().isEmpty()) {
-            notes.accept("programs of releases 0.1 and 0.2 cannot read a schema with secrets; any that still runs fails"
-                    + " on this branch from this commit on, and commits nothing. Later programs need config-secrets to"
-                    + " write a secret");
-        }
-    }
-
     /** Tells what changed marks mean for the values that the fields already have. */
     void tellPlanned(Consumer<String> notes) {
         tellOfHistory(changes.marked(), notes);
         if (!changes.unmarked().isEmpty()) {
-            notes.accept("sealed values of " + some(changes.unmarked())
-                    + " stay sealed, and are not revealed without the mark; set them again to store them in plain text");
+            notes.accept(
+                    "sealed values of " + some(changes.unmarked())
+                            + " stay sealed, and are not revealed without the mark; set them again to store them in plain text");
         }
     }
 
     /** Tells the same after the commit, and what is left to do. */
     void tellCommitted(ConfigRoot root, String branch, CommitOutcome outcome, Consumer<String> notes) {
         tellPlanned(notes);
-        boolean hasSealed = !result.secretFields().isEmpty() && !root.diff(outcome).isEmpty();
+        boolean hasSealed =
+                !result.secretFields().isEmpty() && !root.diff(outcome).isEmpty();
         if (hasSealed && changes.marked().isEmpty() && !changes.hasOtherKey()) {
             // New fields and types had values as unknown bytes.
-            tellOfHistory(result.secretFields().stream().filter(field -> !stored.secretFields().contains(field)).toList(), notes);
+            tellOfHistory(
+                    result.secretFields().stream()
+                            .filter(field -> !stored.secretFields().contains(field))
+                            .toList(),
+                    notes);
         }
         if (hasSealed) {
             afterResealing(root, branch, notes);
@@ -61,8 +58,11 @@ final class SecretNotes {
     /** Returns what to do about the violations that refuse the upgrade. */
     String remedy(List<Violation> violations) {
         String oldKey = changes.hasOtherKey() ? stored.sealingKey() : null;
-        return oldKey != null && violations.stream().anyMatch(violation -> violation.rule().equals("secret"))
-                ? "Sealing anew needs the key " + Keyring.idOf(oldKey) + ": give its file with --key-file. If that key is"
+        return oldKey != null
+                        && violations.stream()
+                                .anyMatch(violation -> violation.rule().equals("secret"))
+                ? "Sealing anew needs the key " + Keyring.idOf(oldKey)
+                        + ": give its file with --key-file. If that key is"
                         + " lost, give --keep-violations, and set the secrets again"
                 : "Mend the data first, or give --keep-violations";
     }
