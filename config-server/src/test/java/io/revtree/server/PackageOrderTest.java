@@ -23,6 +23,7 @@ class PackageOrderTest {
             SERVER + ".login",
             SERVER + ".watch",
             SERVER + ".http",
+            SERVER + ".schema",
             SERVER + ".resource",
             SERVER + ".page",
             SERVER + ".message",

@@ -7,6 +7,7 @@ import static io.revtree.server.Role.WRITE;
 import io.revtree.FaultKind;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Route;
+import io.revtree.server.schema.SchemaResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

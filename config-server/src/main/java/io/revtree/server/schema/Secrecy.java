@@ -1,4 +1,4 @@
-package io.revtree.server.resource;
+package io.revtree.server.schema;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
