@@ -217,6 +217,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     IndexedUpdates.goals(),
                     LeafDiffs.goals(),
                     RuledCommits.goals(),
+                    SealedImports.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     WRITERS.stream(),

@@ -7,44 +7,22 @@ import static io.revtree.sealing.Fleets.device;
 import static io.revtree.sealing.Fleets.everywhere;
 import static io.revtree.sealing.Fleets.login;
 import static io.revtree.sealing.Fleets.password;
-import static io.revtree.sealing.Fleets.revealed;
 import static io.revtree.sealing.Fleets.refusal;
+import static io.revtree.sealing.Fleets.revealed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.FieldMask;
-import com.google.protobuf.Message;
-import io.revtree.ChangeId;
-import io.revtree.ChangeKind;
-import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
-import io.revtree.ConfigChange;
-import io.revtree.ConfigPreview;
-import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigSnapshot;
-import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
-import io.revtree.MergeChoice;
-import io.revtree.MergeConflictException;
-import io.revtree.RuleViolationException;
-import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.SecretException;
-import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.sealing.fleet.Device;
-import io.revtree.sealing.fleet.Fleet;
-import io.revtree.sealing.fleet.Login;
-import io.revtree.sealing.fleet.Vault;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,9 +51,14 @@ class BindingTest {
         ConfigBranch admin = root.with(CommitOptions.standard().ignoreRules());
 
         assertThat(refusal(() -> admin.setField(B, "password", a.getPassword())))
-                .singleElement().asString().startsWith(B + " password: was sealed for another node or field").endsWith("(secret)");
-        assertThat(refusal(() -> admin.setField(A, "vault.text", a.getPassword()))).hasSize(1);
-        assertThat(refusal(() -> admin.setField(A, "tokens[other]", a.getTokensOrThrow("api")))).hasSize(1);
+                .singleElement()
+                .asString()
+                .startsWith(B + " password: was sealed for another node or field")
+                .endsWith("(secret)");
+        assertThat(refusal(() -> admin.setField(A, "vault.text", a.getPassword())))
+                .hasSize(1);
+        assertThat(refusal(() -> admin.setField(A, "tokens[other]", a.getTokensOrThrow("api"))))
+                .hasSize(1);
         assertThat(refusal(() -> admin.transactVoid(swap -> {
                     swap.setField(A, "password", password(root, B));
                     swap.setField(B, "password", a.getPassword());
@@ -86,13 +69,29 @@ class BindingTest {
     @Test
     void positionsDoNotBind() {
         ConfigRoot root = fleets.create();
-        root.put(A, device("a").addAllCommunities(List.of("one", "two")).addSpares(login("x", "first")).addSpares(login("y", "second")).build());
+        root.put(
+                A,
+                device("a")
+                        .addAllCommunities(List.of("one", "two"))
+                        .addSpares(login("x", "first"))
+                        .addSpares(login("y", "second"))
+                        .build());
         Device stored = root.get(A, -1, Device.class);
 
-        root.put(A, device("a").addCommunities(stored.getCommunities(1)).addSpares(stored.getSpares(1)).addSpares(stored.getSpares(0)).build());
+        root.put(
+                A,
+                device("a")
+                        .addCommunities(stored.getCommunities(1))
+                        .addSpares(stored.getSpares(1))
+                        .addSpares(stored.getSpares(0))
+                        .build());
 
         assertThat(fleets.keyHolder().head().revealed().get(A, -1))
-                .isEqualTo(device("a").addCommunities("two").addSpares(login("y", "second")).addSpares(login("x", "first")).build());
+                .isEqualTo(device("a")
+                        .addCommunities("two")
+                        .addSpares(login("y", "second"))
+                        .addSpares(login("x", "first"))
+                        .build());
     }
 
     @Test
@@ -102,23 +101,36 @@ class BindingTest {
 
         for (int length = SealedText.PREFIX.length(); length < text.length(); length++) {
             String cut = text.substring(0, length);
-            assertThat(refusal(() -> root.setField(A, "password", cut))).singleElement().asString().contains("cut short");
+            assertThat(refusal(() -> root.setField(A, "password", cut)))
+                    .singleElement()
+                    .asString()
+                    .contains("cut short");
         }
-        assertThat(refusal(() -> root.setField(A, "password", SealedText.shortened(text)))).hasSize(1);
+        assertThat(refusal(() -> root.setField(A, "password", SealedText.shortened(text))))
+                .hasSize(1);
     }
 
     @Test
     void aForgedLabelRevealsNothingAndSpoilsOnlyItsValue() {
         ConfigRoot root = fleets.create();
-        String[] forged = password(root, A).split(":");
-        forged[3] = password(root, B).split(":")[3];
-        root.update(B, device("b").setPassword(String.join(":", forged)).addCommunities("fine").build());
+        String[] forged = password(root, A).split(":", -1);
+        forged[3] = password(root, B).split(":", -1)[3];
+        root.update(
+                B,
+                device("b")
+                        .setPassword(String.join(":", forged))
+                        .addCommunities("fine")
+                        .build());
         ConfigRoot holder = fleets.keyHolder();
         List<Violation> spoiled = new ArrayList<>();
 
         Device b = holder.head().revealed(spoiled::add).get(B, Device.class);
 
-        assertThat(b).isEqualTo(device("b").setPassword(password(root, B)).addCommunities("fine").build());
+        assertThat(b)
+                .isEqualTo(device("b")
+                        .setPassword(password(root, B))
+                        .addCommunities("fine")
+                        .build());
         assertThat(spoiled).singleElement().asString().startsWith(B + " password: cannot be revealed");
         assertThatThrownBy(() -> holder.reveal(B, Device.class)).isInstanceOf(SecretException.class);
         assertThatThrownBy(() -> holder.move(B, "/devices/c")).isInstanceOf(SecretException.class);
@@ -128,7 +140,9 @@ class BindingTest {
     @Test
     void revealingNeedsTheRightKey() {
         ConfigRoot root = fleets.create();
-        assertThatThrownBy(() -> root.head().revealed()).isInstanceOf(SecretException.class).hasMessageContaining("--key-file");
+        assertThatThrownBy(() -> root.head().revealed())
+                .isInstanceOf(SecretException.class)
+                .hasMessageContaining("--key-file");
 
         fleets.keys = Keyring.generate(fleets.folder.resolve("other"));
         assertThatThrownBy(() -> fleets.keyHolder().head().revealed(spoiled -> {}))
@@ -143,8 +157,11 @@ class BindingTest {
         root.add("/devices", device("bare").build());
         ConfigRoot holder = fleets.keyHolder();
 
-        for (ConfigBranch keyless : List.of(root, holder.with(CommitOptions.standard().withoutKeyring()))) {
-            assertThatThrownBy(() -> keyless.move(A, "/devices/c")).isInstanceOf(SecretException.class).hasMessageContaining("--key-file");
+        for (ConfigBranch keyless :
+                List.of(root, holder.with(CommitOptions.standard().withoutKeyring()))) {
+            assertThatThrownBy(() -> keyless.move(A, "/devices/c"))
+                    .isInstanceOf(SecretException.class)
+                    .hasMessageContaining("--key-file");
         }
         holder.move(A, "/devices/c");
         root.refresh();

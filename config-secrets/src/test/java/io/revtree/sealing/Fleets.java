@@ -46,7 +46,14 @@ final class Fleets implements AutoCloseable {
     /** Returns the schema with all its secrets, and with the newest key. */
     Schema.Builder marked() {
         Schema.Builder schema = Schema.builder(Fleet.getDefaultInstance()).sealWith(keys.publicKey());
-        for (String field : List.of("Fleet.token", "Device.password", "Device.key", "Device.communities", "Device.tokens", "Device.vault", "Login.password")) {
+        for (String field : List.of(
+                "Fleet.token",
+                "Device.password",
+                "Device.key",
+                "Device.communities",
+                "Device.tokens",
+                "Device.vault",
+                "Login.password")) {
             schema.secret("fleet." + field);
         }
         return schema;
@@ -114,7 +121,11 @@ final class Fleets implements AutoCloseable {
         Value value = Value.newBuilder().setStringValue(text).build();
         Struct free = Struct.newBuilder()
                 .putFields("one", value)
-                .putFields("many", Value.newBuilder().setListValue(ListValue.newBuilder().addValues(value)).build())
+                .putFields(
+                        "many",
+                        Value.newBuilder()
+                                .setListValue(ListValue.newBuilder().addValues(value))
+                                .build())
                 .build();
         return device(name)
                 .setPassword(text)
@@ -147,6 +158,8 @@ final class Fleets implements AutoCloseable {
     /** Returns the violations that refuse a commit, as lines; none if it lands. */
     static List<String> refusal(Runnable commit) {
         RuleViolationException refused = catchThrowableOfType(RuleViolationException.class, commit::run);
-        return refused == null ? List.of() : refused.violations().stream().map(Violation::toString).toList();
+        return refused == null
+                ? List.of()
+                : refused.violations().stream().map(Violation::toString).toList();
     }
 }

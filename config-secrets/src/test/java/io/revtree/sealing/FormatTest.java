@@ -44,7 +44,7 @@ class FormatTest {
             root.add("/devices", everywhere("c", PLAIN));
             byte[] context = bytes(DEVICE + steps);
 
-            String[] parts = root.getField(path, field).json().replace("\"", "").split(":");
+            String[] parts = root.getField(path, field).json().replace("\"", "").split(":", -1);
 
             assertThat(parts)
                     .containsExactly(
@@ -56,7 +56,9 @@ class FormatTest {
                             parts[5]);
             HybridConfig.register();
             HybridDecrypt tink = TinkJsonProtoKeysetFormat.parseKeyset(
-                            Files.readString(folder.resolve("key")), InsecureSecretKeyAccess.get())
+                            Files.readString(folder.resolve("key")),
+                            RegistryConfiguration.get(),
+                            InsecureSecretKeyAccess.get())
                     .getPrimitive(RegistryConfiguration.get(), HybridDecrypt.class);
             assertThat(tink.decrypt(Base64.getUrlDecoder().decode(parts[5]), context))
                     .asString(UTF_8)

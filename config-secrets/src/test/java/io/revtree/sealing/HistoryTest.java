@@ -7,44 +7,26 @@ import static io.revtree.sealing.Fleets.device;
 import static io.revtree.sealing.Fleets.everywhere;
 import static io.revtree.sealing.Fleets.login;
 import static io.revtree.sealing.Fleets.password;
-import static io.revtree.sealing.Fleets.revealed;
 import static io.revtree.sealing.Fleets.refusal;
+import static io.revtree.sealing.Fleets.revealed;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.FieldMask;
-import com.google.protobuf.Message;
-import io.revtree.ChangeId;
-import io.revtree.ChangeKind;
-import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
-import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
-import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
-import io.revtree.RuleViolationException;
-import io.revtree.Schema;
-import io.revtree.SealedText;
-import io.revtree.SecretException;
-import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.sealing.fleet.Device;
-import io.revtree.sealing.fleet.Fleet;
-import io.revtree.sealing.fleet.Login;
-import io.revtree.sealing.fleet.Vault;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,11 +54,13 @@ class HistoryTest {
         ConfigRoot root = fleets.with(fleets.marked(), false);
 
         ConfigPreview preview = root.prepareUpgradeSchema("mark").preview();
-        root.with(CommitOptions.standard().expect(preview.changeId())).upgradeSchema("mark");
+        root.with(CommitOptions.standard().expect(requireNonNull(preview.changeId())))
+                .upgradeSchema("mark");
 
         assertThat(preview.changes()).hasSizeGreaterThan(3).asString().doesNotContain(PLAIN);
-        assertThat(root.get("/", -1).toByteString().toStringUtf8()).doesNotContain(PLAIN);
-        assertThat(fleets.keyHolder().head().revealed().get("/", -1)).isEqualTo(root.at("main~1").get("/", -1));
+        assertThat(root.get("/", -1).toByteString().toString(ISO_8859_1)).doesNotContain(PLAIN);
+        assertThat(fleets.keyHolder().head().revealed().get("/", -1))
+                .isEqualTo(root.at("main~1").get("/", -1));
     }
 
     @Test
@@ -102,8 +86,10 @@ class HistoryTest {
     void plainValuesThatHistoryBringsBackAreSealed() {
         ConfigRoot old = fleets.createUnmarked();
         old.tag("plain");
-        old.branch("side", "main").add("/devices", device("merged").setPassword(PLAIN).build());
-        old.branch("picked", "main").add("/devices", device("picked").setPassword(PLAIN).build());
+        old.branch("side", "main")
+                .add("/devices", device("merged").setPassword(PLAIN).build());
+        old.branch("picked", "main")
+                .add("/devices", device("picked").setPassword(PLAIN).build());
         old.remove(B);
         String removal = old.head().commit().id().toString();
         ConfigRoot root = fleets.with(fleets.marked(), false);
@@ -111,7 +97,10 @@ class HistoryTest {
         root.setField(A, "password", "newer");
 
         for (Runnable commit : List.<Runnable>of(
-                () -> root.merge("side"), () -> root.cherryPick("picked"), () -> root.revert(removal), () -> root.restore(A, "plain"))) {
+                () -> root.merge("side"),
+                () -> root.cherryPick("picked"),
+                () -> root.revert(removal),
+                () -> root.restore(A, "plain"))) {
             commit.run();
             assertThat(root.get("/", -1).toString()).doesNotContain(PLAIN);
         }
@@ -150,7 +139,7 @@ class HistoryTest {
         fleets.rekey();
 
         ConfigRoot holder = fleets.keyHolder();
-        assertThat(holder.get("/", -1).toByteString().toStringUtf8()).doesNotContain(oldKey);
+        assertThat(holder.get("/", -1).toByteString().toString(ISO_8859_1)).doesNotContain(oldKey);
         assertThat(holder.head().revealed().get(A, -1)).isEqualTo(everywhere("a", PLAIN));
         assertThat(holder.at("main~1").revealed().get(A, -1)).isEqualTo(everywhere("a", PLAIN));
     }
@@ -165,9 +154,15 @@ class HistoryTest {
         ConfigRoot holder = fleets.keyHolder();
 
         for (ConfigRoot writer : List.of(root, holder)) {
-            assertThat(refusal(() -> writer.setField(A, "password", exported))).singleElement().asString().contains("export the file again");
+            assertThat(refusal(() -> writer.setField(A, "password", exported)))
+                    .singleElement()
+                    .asString()
+                    .contains("export the file again");
         }
-        assertThat(refusal(() -> root.restore(B, removal + "~1"))).singleElement().asString().contains("--key-file");
+        assertThat(refusal(() -> root.restore(B, removal + "~1")))
+                .singleElement()
+                .asString()
+                .contains("--key-file");
         root.revert(removal);
         root.setField(B, "note", "goes on");
 
@@ -208,8 +203,10 @@ class HistoryTest {
         assertThat(fleets.writer().previewMerge("side").conflicts()).hasSize(3);
         holder.merge("side");
 
-        assertThat(holder.head().revealed().get("/", -1)).isEqualTo(holder.at("side").revealed().get("/", -1));
-        assertThat(holder.get("/", -1).toByteString().toStringUtf8()).doesNotContain(password(side, A).split(":")[2]);
+        assertThat(holder.head().revealed().get("/", -1))
+                .isEqualTo(holder.at("side").revealed().get("/", -1));
+        assertThat(holder.get("/", -1).toByteString().toString(ISO_8859_1))
+                .doesNotContain(password(side, A).split(":", -1)[2]);
     }
 
     @Test
@@ -232,7 +229,9 @@ class HistoryTest {
         fleets.keys = Keyring.generate(fleets.folder.resolve("new"));
         ConfigRoot root = fleets.with(fleets.marked(), true);
 
-        assertThat(refusal(() -> root.upgradeSchema("new key"))).hasSize(2).allMatch(line -> line.contains("--keep-violations"));
+        assertThat(refusal(() -> root.upgradeSchema("new key")))
+                .hasSize(2)
+                .allMatch(line -> line.contains("--keep-violations"));
         root.with(CommitOptions.standard().keepViolations()).upgradeSchema("new key");
         root.setField(A, "password", "anew");
         root.setField(B, "note", "goes on");

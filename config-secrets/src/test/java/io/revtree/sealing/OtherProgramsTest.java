@@ -4,6 +4,7 @@ import static io.revtree.sealing.Fleets.A;
 import static io.revtree.sealing.Fleets.PLAIN;
 import static io.revtree.sealing.Fleets.everywhere;
 import static io.revtree.sealing.Fleets.revealed;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
@@ -82,7 +83,7 @@ class OtherProgramsTest {
         Device carried = Fleets.device("c").setPassword(PLAIN).build();
         older.add("/devices", DynamicMessage.parseFrom(older.get(A).getDescriptorForType(), carried.toByteString()));
 
-        assertThat(older.get("/", -1).toByteString().toStringUtf8()).doesNotContain(PLAIN);
+        assertThat(older.get("/", -1).toByteString().toString(ISO_8859_1)).doesNotContain(PLAIN);
         assertThat(revealed(fleets.keyHolder(), "/devices/c")).isEqualTo(PLAIN);
     }
 
@@ -119,7 +120,7 @@ class OtherProgramsTest {
                 root.setField(A, "password", PLAIN);
                 return "committed";
             } catch (ConfigException refused) {
-                return refused.getMessage();
+                return String.valueOf(refused.getMessage());
             }
         }
     }

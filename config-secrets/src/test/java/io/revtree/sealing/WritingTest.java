@@ -7,16 +7,16 @@ import static io.revtree.sealing.Fleets.device;
 import static io.revtree.sealing.Fleets.everywhere;
 import static io.revtree.sealing.Fleets.login;
 import static io.revtree.sealing.Fleets.password;
-import static io.revtree.sealing.Fleets.revealed;
 import static io.revtree.sealing.Fleets.refusal;
+import static io.revtree.sealing.Fleets.revealed;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
-import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
@@ -24,24 +24,15 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigEditor;
-import io.revtree.ConfigPreview;
-import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
-import io.revtree.Keyring;
-import io.revtree.MergeChoice;
-import io.revtree.MergeConflictException;
-import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.SecretException;
 import io.revtree.UnexpectedChangeException;
-import io.revtree.Violation;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
-import io.revtree.sealing.fleet.Login;
-import io.revtree.sealing.fleet.Vault;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,16 +65,23 @@ class WritingTest {
         root.add("/devices", given);
 
         Device stored = root.get("/devices/c", -1, Device.class);
-        assertThat(stored.toByteString().toStringUtf8()).doesNotContain(PLAIN).contains("nested", "open", "root", "many");
-        assertThat(stored.getCommunitiesList()).doesNotHaveDuplicates().element(1).isEqualTo("");
+        assertThat(stored.toByteString().toString(ISO_8859_1))
+                .doesNotContain(PLAIN)
+                .contains("nested", "open", "root", "many");
+        assertThat(stored.getCommunitiesList())
+                .doesNotHaveDuplicates()
+                .element(1)
+                .isEqualTo("");
         assertThat(SealedText.isSealed(stored.getKey())).isTrue();
         ConfigSnapshot plain = fleets.keyHolder().head().revealed();
         assertThat(plain.get("/devices/c", -1)).isEqualTo(given);
         assertThat(plain.get("/", -1, Fleet.class).getDevices(0).getPassword()).isEqualTo(PLAIN + "-a");
         assertThat(plain.list("/devices/c/users")).containsExactly(login("anna", PLAIN));
         assertThat(plain.stream("/devices/c/spares")).containsExactly(login("first", PLAIN));
-        assertThat(plain.find("/devices/*/users/*").map(found -> found.message())).containsExactly(login("anna", PLAIN));
-        assertThat(plain.findAfter("/devices/*/users/*", A).map(found -> found.message())).containsExactly(login("anna", PLAIN));
+        assertThat(plain.find("/devices/*/users/*").map(found -> found.message()))
+                .containsExactly(login("anna", PLAIN));
+        assertThat(plain.findAfter("/devices/*/users/*", A).map(found -> found.message()))
+                .containsExactly(login("anna", PLAIN));
     }
 
     @Test
@@ -95,7 +93,8 @@ class WritingTest {
         Device next = device("a").setPassword(PLAIN).build();
         List<Consumer<ConfigEditor>> edits = List.of(
                 editor -> editor.update(A, next),
-                editor -> editor.update(A, next, FieldMask.newBuilder().addPaths("password").build()),
+                editor -> editor.update(
+                        A, next, FieldMask.newBuilder().addPaths("password").build()),
                 editor -> editor.put(A, next),
                 editor -> editor.put("/", Fleet.newBuilder().addDevices(next).build()),
                 editor -> editor.setField(A, "password", PLAIN),
@@ -106,7 +105,9 @@ class WritingTest {
             assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN);
             try (ConfigTransaction transaction = root.begin()) {
                 edit.accept(transaction);
-                assertThat(password(transaction, A)).startsWith(SealedText.PREFIX).isNotEqualTo(password(root, A));
+                assertThat(password(transaction, A))
+                        .startsWith(SealedText.PREFIX)
+                        .isNotEqualTo(password(root, A));
             }
         }
 
@@ -151,7 +152,10 @@ class WritingTest {
         holder.put("/devices/c", everywhere("c", PLAIN));
         assertThat(holder.head().commit()).isEqualTo(head);
 
-        for (ConfigBranch guesser : List.of(holder.with(CommitOptions.standard().withoutKeyring()).with(CommitOptions.standard().author("x")), fleets.writer())) {
+        for (ConfigBranch guesser : List.of(
+                holder.with(CommitOptions.standard().withoutKeyring())
+                        .with(CommitOptions.standard().author("x")),
+                fleets.writer())) {
             String before = password(guesser.refresh(), "/devices/c");
             guesser.setField("/devices/c", "password", PLAIN);
             String after = password(guesser, "/devices/c");
@@ -163,17 +167,22 @@ class WritingTest {
     @Test
     void aChangeIdCountsANewSecretWithoutItsValueButAGivenTextAsItIs() {
         ConfigRoot root = fleets.create();
-        ChangeId previewed = root.prepare(edits -> edits.put(A, everywhere("a", PLAIN))).preview().changeId();
+        ChangeId previewed = root.prepare(edits -> edits.put(A, everywhere("a", PLAIN)))
+                .preview()
+                .changeId();
         String one = root.head().seal(A, "password", ByteString.copyFromUtf8(PLAIN));
         String other = root.head().seal(A, "password", ByteString.copyFromUtf8(PLAIN));
-        ChangeId ofText = root.prepare(edits -> edits.setField(A, "password", one)).preview().changeId();
+        ChangeId ofText = root.prepare(edits -> edits.setField(A, "password", one))
+                .preview()
+                .changeId();
 
         for (String value : List.of(other, PLAIN)) {
-            assertThatThrownBy(() -> root.with(CommitOptions.standard().expect(ofText)).setField(A, "password", value))
+            assertThatThrownBy(() -> root.with(CommitOptions.standard().expect(requireNonNull(ofText)))
+                            .setField(A, "password", value))
                     .isInstanceOf(UnexpectedChangeException.class)
                     .hasMessageNotContaining(PLAIN);
         }
-        root.with(CommitOptions.standard().expect(previewed)).put(A, everywhere("a", "another"));
+        root.with(CommitOptions.standard().expect(requireNonNull(previewed))).put(A, everywhere("a", "another"));
 
         assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("another");
     }
@@ -182,15 +191,21 @@ class WritingTest {
     void theRulesOfASecretJudgeItsPlainValueAndNeverShowIt() {
         ConfigRoot root = fleets.create(fleets.marked().rules());
         String tooLong = PLAIN.repeat(5);
-        Device bad = everywhere("a", tooLong).toBuilder().setNote("n".repeat(21)).build();
+        Device bad =
+                everywhere("a", tooLong).toBuilder().setNote("n".repeat(21)).build();
 
         assertThat(refusal(() -> root.put(A, bad)))
-                .map(line -> line.split("[ :]")[1])
-                .containsExactlyInAnyOrder("note", "password", "communities[0]", "communities[2]", "tokens[\"api\"]", "vault.wrapped");
+                .map(line -> line.split("[ :]", -1)[1])
+                .containsExactlyInAnyOrder(
+                        "note", "password", "communities[0]", "communities[2]", "tokens[\"api\"]", "vault.wrapped");
         assertThat(refusal(() -> root.put(A, bad))).asString().doesNotContain(PLAIN);
-        assertThat(root.prepare(edits -> edits.put(A, bad)).preview().violations()).hasSize(6);
+        assertThat(root.prepare(edits -> edits.put(A, bad)).preview().violations())
+                .hasSize(6);
         assertThat(refusal(() -> root.head().seal(A, "communities[4]", ByteString.copyFromUtf8(tooLong))))
-                .singleElement().asString().startsWith(A + " communities[4]: ").doesNotContain(PLAIN);
+                .singleElement()
+                .asString()
+                .startsWith(A + " communities[4]: ")
+                .doesNotContain(PLAIN);
 
         root.put(A, everywhere("a", PLAIN));
         root.transactVoid(edits -> {
@@ -204,21 +219,31 @@ class WritingTest {
 
     @Test
     void aFirstCommitWhoseSecretBreaksARuleCreatesNothing() {
-        Fleet bad = Fleet.newBuilder().addDevices(device("a").setPassword(PLAIN.repeat(5))).build();
+        Fleet bad = Fleet.newBuilder()
+                .addDevices(device("a").setPassword(PLAIN.repeat(5)))
+                .build();
 
-        assertThat(refusal(() -> ConfigRoot.builder(fleets.store, fleets.marked().rules().build()).create(bad))).hasSize(1);
+        assertThat(refusal(() -> ConfigRoot.builder(
+                                fleets.store, fleets.marked().rules().build())
+                        .create(bad)))
+                .hasSize(1);
         assertThat(fleets.store.listRefs("")).isEmpty();
     }
 
     @Test
     void aValueThatCannotBeSealedIsRefused() {
         Schema.Builder keyless = Schema.builder(Fleet.getDefaultInstance()).secret("fleet.Device.password");
-        assertThatThrownBy(() -> fleets.create(keyless)).isInstanceOf(SecretException.class).hasMessageContaining("keygen");
+        assertThatThrownBy(() -> fleets.create(keyless))
+                .isInstanceOf(SecretException.class)
+                .hasMessageContaining("keygen");
 
         ConfigRoot root = fleets.create();
         ByteString bytes = ByteString.copyFromUtf8(PLAIN);
         for (String type : List.of("x/unknown.Type", "x/fleet.Login")) {
-            Any unreadable = Any.newBuilder().setTypeUrl(type).setValue(ByteString.fromHex("0f").concat(bytes)).build();
+            Any unreadable = Any.newBuilder()
+                    .setTypeUrl(type)
+                    .setValue(ByteString.fromHex("0f").concat(bytes))
+                    .build();
             assertThatThrownBy(() -> root.setField(A, "vault.packed", unreadable))
                     .isInstanceOf(SecretException.class)
                     .hasMessageStartingWith(A + ": vault.packed is secret");
@@ -234,19 +259,28 @@ class WritingTest {
         ConfigSnapshot state = root.head();
         ByteString plain = ByteString.copyFromUtf8(PLAIN);
 
-        root.add("/devices", device("new")
-                .addAllCommunities(List.of("", state.seal("/devices/new", "communities[7]", plain)))
-                .setKey(ByteString.copyFromUtf8(state.seal("/devices/new", "key", plain)))
-                .putLogins(3, login("u", state.seal("/devices/new", "logins[3].password", plain)))
-                .build());
+        root.add(
+                "/devices",
+                device("new")
+                        .addAllCommunities(List.of("", state.seal("/devices/new", "communities[7]", plain)))
+                        .setKey(ByteString.copyFromUtf8(state.seal("/devices/new", "key", plain)))
+                        .putLogins(3, login("u", state.seal("/devices/new", "logins[3].password", plain)))
+                        .build());
         root.setField(A, "extension.password", state.seal(A, "extension.password", plain));
 
         assertThat(fleets.keyHolder().reveal("/devices/new", Device.class))
-                .isEqualTo(device("new").addAllCommunities(List.of("", PLAIN)).setKey(plain).putLogins(3, login("u", PLAIN)).build());
+                .isEqualTo(device("new")
+                        .addAllCommunities(List.of("", PLAIN))
+                        .setKey(plain)
+                        .putLogins(3, login("u", PLAIN))
+                        .build());
         assertThat(fleets.keyHolder().reveal(A, Device.class).getExtension()).isEqualTo(Any.pack(login("u", PLAIN)));
         assertThat(state.seal(A, "password", ByteString.EMPTY)).isEmpty();
         for (String field : List.of("note", "open.text", "vault", "vault.number", "communities", "tokens")) {
-            assertThatThrownBy(() -> state.seal(A, field, plain)).as(field).isInstanceOf(SecretException.class).hasMessageNotContaining(PLAIN);
+            assertThatThrownBy(() -> state.seal(A, field, plain))
+                    .as(field)
+                    .isInstanceOf(SecretException.class)
+                    .hasMessageNotContaining(PLAIN);
         }
     }
 }
