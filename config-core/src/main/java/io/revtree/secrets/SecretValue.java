@@ -68,12 +68,11 @@ public record SecretValue(NodePlace place, FieldPath field, ByteString context, 
     ByteString revealed(@Nullable Keyring keys) {
         SealedForm form = keys == null ? null : SealedForm.parse(bytes);
         SecretCipher.PrivateKey key = keys == null || form == null ? null : keys.find(form.keyId());
-        byte[] plain = form == null || key == null ? null : key.decrypt(form.ciphertext(), context.toByteArray());
-        if (plain == null) {
+        ByteString value = form == null || key == null ? null : key.decrypt(form.ciphertext(), context.toByteArray());
+        if (value == null) {
             return null;
         }
         // Anybody can encrypt any bytes, and these must not make the whole node unreadable.
-        ByteString value = ByteString.copyFrom(plain);
         return value.isEmpty() || (kind == Kind.STRING && !value.isValidUtf8()) ? null : value;
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.spi;
 
+import com.google.protobuf.ByteString;
 import io.revtree.SecretException;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -39,7 +40,9 @@ public interface SecretCipher {
          * @param context the context of the encryption
          * @return the value; null if the ciphertext is damaged, or was made with another key or context
          */
-        byte @Nullable [] decrypt(byte[] ciphertext, byte[] context);
+        // Maven reads this file with a parser that fails at an annotated array, because module-info.java names it.
+        @Nullable
+        ByteString decrypt(byte[] ciphertext, byte[] context);
     }
 
     /**

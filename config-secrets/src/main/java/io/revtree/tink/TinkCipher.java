@@ -14,6 +14,7 @@ import com.google.crypto.tink.hybrid.HpkePrivateKey;
 import com.google.crypto.tink.hybrid.HpkePublicKey;
 import com.google.crypto.tink.hybrid.HybridConfig2026;
 import com.google.crypto.tink.util.Bytes;
+import com.google.protobuf.ByteString;
 import io.revtree.spi.SecretCipher;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -164,9 +165,9 @@ public final class TinkCipher implements SecretCipher {
     private record HpkeKey(String publicKey, HybridDecrypt decryption) implements PrivateKey {
 
         @Override
-        public byte @Nullable [] decrypt(byte[] ciphertext, byte[] context) {
+        public @Nullable ByteString decrypt(byte[] ciphertext, byte[] context) {
             try {
-                return decryption.decrypt(ciphertext, context);
+                return ByteString.copyFrom(decryption.decrypt(ciphertext, context));
             } catch (GeneralSecurityException e) {
                 return null;
             }

@@ -10,6 +10,7 @@ import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import com.google.crypto.tink.hybrid.HybridConfig2026;
+import com.google.protobuf.ByteString;
 import io.revtree.spi.SecretCipher;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ class TinkCipherTest {
 
     @Test
     void aCiphertextIs48BytesLongerThanItsValueAndDiffersEachTime() {
-        assertThat(key.decrypt(sealed, CONTEXT)).isEqualTo(PLAIN);
+        assertThat(key.decrypt(sealed, CONTEXT)).isEqualTo(ByteString.copyFrom(PLAIN));
         assertThat(sealed).hasSize(PLAIN.length + 48);
         assertThat(cipher.encrypter(key.publicKey()).encrypt(PLAIN, CONTEXT)).isNotEqualTo(sealed);
     }
