@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.revtree.it.Blobs;
+import io.revtree.it.Clients;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Server;
@@ -48,6 +49,7 @@ class EtcdQuorumIT {
     void start() {
         servers = Stand.start(Topology.ETCD_THREE);
         assumeFalse(servers.nodes().isEmpty(), "the servers are the user's own, and no harm is done to them");
+        Clients.load(servers.url("load"));
         store = KvStores.open(
                 UrlOptions.with(servers.url(UUID.randomUUID().toString()), "requestTimeout=4s&connectTimeout=2s"));
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.revtree.it.Blobs;
+import io.revtree.it.Clients;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Server;
@@ -44,6 +45,7 @@ class EtcdRestartIT {
     @BeforeAll
     static void start() {
         servers = Stand.start(Topology.ETCD);
+        Clients.load(servers.url("load"));
     }
 
     @AfterAll

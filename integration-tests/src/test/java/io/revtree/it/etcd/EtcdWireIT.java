@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.it.Blobs;
+import io.revtree.it.Clients;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.TcpRecorder;
@@ -43,6 +44,7 @@ class EtcdWireIT {
 
     @BeforeEach
     void open() {
+        Clients.load(url);
         store = KvStores.open("etcd://" + wire.end() + "/" + tree + "?requestTimeout=5s&connectTimeout=5s");
         beside = KvStores.open(url);
     }

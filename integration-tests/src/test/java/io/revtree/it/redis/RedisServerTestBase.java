@@ -2,6 +2,8 @@ package io.revtree.it.redis;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.revtree.it.Clients;
+import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Server;
 import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
@@ -40,6 +42,8 @@ abstract class RedisServerTestBase {
     void start() {
         servers = Stand.start(topology);
         assumeFalse(servers.nodes().isEmpty(), "no harm is done to servers that a user named: " + topology.label());
+        Clients.load(UrlOptions.with(url(), "client=jedis"));
+        Clients.load(UrlOptions.with(url(), "client=lettuce"));
     }
 
     @AfterAll

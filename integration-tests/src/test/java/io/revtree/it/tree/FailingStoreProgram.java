@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.revtree.ConfigRoot;
 import io.revtree.Registration;
+import io.revtree.it.Clients;
 import io.revtree.it.Together;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
@@ -36,6 +37,7 @@ final class FailingStoreProgram {
         Path log = Path.of(arguments[0]);
         String url = arguments[1];
         System.out.println(StoreUrl.parse(url));
+        Clients.load(url);
         int port = StoreUrl.parse(url).hosts(1).get(0).port();
         try (TcpRecorder wire = new TcpRecorder(port)) {
             String wired = url.replace(":" + port, ":" + wire.port());
