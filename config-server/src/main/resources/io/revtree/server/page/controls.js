@@ -169,6 +169,7 @@ export function unhide(control) {
  */
 export function reveal(control) {
   unhide(control);
+  element(':focus')?.blur(); // a closed dialog gives the focus back without the caret
   control.focus({preventScroll: true});
   control.scrollIntoView({block: 'center'});
 }

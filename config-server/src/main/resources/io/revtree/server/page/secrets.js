@@ -11,8 +11,9 @@ const BYTES_PREFIX = btoa(PREFIX);
 /** A sealed value in JSON, which may be cut short. */
 const IN_JSON = new RegExp(`"(?:${PREFIX}|${BYTES_PREFIX})[^"]*"?`, 'g');
 
-/** The field path of a condition. The key of a map can have an equals sign. */
-const FIELD = /^(?:\["(?:[^"\\]|\\.)*"\]|[^=])*/;
+/** The field path of a condition, whose brackets can have equals signs, and a step of it such as `[name=web]`. */
+const FIELD = /^(?:\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]|[^=])*/;
+const SELECTOR = /\[([^\]="]+)=(?:"(?:[^"\\]|\\.)*"|[^\]"])+\]/g;
 
 /** The text that stands for a sealed value. */
 export const SEALED = '(sealed)';
@@ -52,7 +53,7 @@ export const secretNote = (pair) =>
  * @param {string | null} at
  */
 export async function refuseSecretSearch(pattern, where, at) {
-  if (!where.length || !(await get('/v1/schema', {at})).secrets) return;
+  if (!where.length || !(await get('/v1/schema', {path: '/', at})).secrets) return;
   /** @param {string} condition */
   const objection = async (condition) => {
     try {
@@ -64,12 +65,13 @@ export async function refuseSecretSearch(pattern, where, at) {
     }
   };
   for (const condition of where) {
-    const [field = ''] = FIELD.exec(condition) ?? [];
-    const refusal = condition === `${field}=null` ? '' : await objection(`${field}=x`);
+    const [path = ''] = FIELD.exec(condition) ?? [];
+    const [field, value] = [path.replace(SELECTOR, '[$1=x]'), condition.slice(path.length + 1)];
+    const refusal = await objection(`${field}=${value === 'null' || !value ? value : 'x'}`);
     if (refusal.includes('is a secret'))
       throw new Problem(
         400,
-        `${field} is a secret, and cannot be searched by its value. The value was not sent.`,
+        `A secret cannot be searched by its value: ${field} is one, or has one. The value was not sent.`,
         field,
       );
     if (refusal && refusal === (await objection(`${field}=null`))) throw new Problem(400, refusal);
