@@ -46,6 +46,9 @@ class DemonstrationIT {
                     .hasSize(4);
             assertThat(output)
                     .contains("! /devices/onu-07-11 vlan = 5000: ", "/devices/onu-07-11\tadapter\t/adapters/fjord-g5");
+            assertThat(output.lines())
+                    .anyMatch(line -> line.startsWith("revtree:sealed:"))
+                    .contains("fjord-7Kq2");
         }
         assertThat(run(List.of("ls", "/devices", "--count", "--store", "rocksdb:here/store"))
                         .succeeds()
@@ -82,6 +85,9 @@ class DemonstrationIT {
             assertThat(get(browser, login)).contains("<title>Revtree</title>");
             assertThat(get(browser, login.resolve("/v1/log?path=/devices/onu-07-11")))
                     .contains("Anna", "planning", "night shift");
+            String community = "/v1/tree/devices/onu-07-11?field=snmp_community";
+            assertThat(get(browser, login.resolve(community))).contains("revtree:sealed:");
+            assertThat(get(browser, login.resolve(community + "&reveal=true"))).contains("fjord-7Kq2");
             assertThat(login.getPort()).isEqualTo(port);
             assertThat(lines.readLine()).startsWith("# ");
             HttpRequest asBen = HttpRequest.newBuilder(login.resolve("/v1/caller"))

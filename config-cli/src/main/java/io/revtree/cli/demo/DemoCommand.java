@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Demonstrate the commands on a network of a thousand devices.",
             "The demonstration imports the network into a RocksDB store in a folder, changes it and restores it. A new"
-                    + " process then checks the data on the disk, and rules refuse two mistakes. Each command is printed before it runs. The folder of"
+                    + " process then checks the data on the disk, rules refuse two mistakes, and a secret is sealed and revealed. Each command is printed before it runs. The folder of"
                     + " an earlier demonstration is replaced.",
             "With --page, the network is in memory, and a browser shows it with its history. The command also prints tokens of two other users."
         })
@@ -129,6 +129,7 @@ public final class DemoCommand extends Subcommand {
         same(shell, "the content hashes of main and as-delivered", hash(delivered), hash(head));
 
         showRules(shell);
+        showSecret(files, shell);
         shell.say("To continue, use the store " + files.store() + ". Every command has the option --help.");
     }
 
@@ -151,6 +152,18 @@ public final class DemoCommand extends Subcommand {
         shell.runRefused("rm", "/adapters/onu-g5");
         shell.run("mv", "/adapters/onu-g5", "/adapters/fjord-g5");
         shell.run("refs", "/adapters/fjord-g5");
+    }
+
+    private static void showSecret(DemoFolder files, DemoShell shell) {
+        String key = files.key().toString();
+        shell.say("A secret is encrypted before it enters the tree. Everybody can write it.");
+        shell.runWithNotes("keygen", key);
+        shell.runWithNotes("schema", "--secret", NetworkRules.SECRET, "--seal-with", key);
+        shell.run("set", "/devices/olt-07", "snmp_community=fjord-7Kq2");
+        shell.run("get", "/devices/olt-07", "--field", "snmp_community");
+
+        shell.say("Only the private key reads it.");
+        shell.run("get", "/devices/olt-07", "--field", "snmp_community", "--reveal", "--key-file", key);
     }
 
     private static Object json(String text) {

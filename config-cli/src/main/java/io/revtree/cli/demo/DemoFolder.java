@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * The folder of a demonstration, with its example files and its store. A marker file shows that a demonstration created
+ * The folder of a demonstration, with its example files, its store and its key. A marker file shows that a demonstration created
  * the folder, because only such a folder may be replaced.
  */
 record DemoFolder(Path path) {
@@ -23,6 +23,10 @@ record DemoFolder(Path path) {
 
     Path inventory() {
         return path.resolve("inventory.json");
+    }
+
+    Path key() {
+        return path.resolve("demo.key");
     }
 
     Path store() {
@@ -43,6 +47,7 @@ record DemoFolder(Path path) {
                         "The command revtree demo replaces the files in this folder each time it runs.\n");
             }
             delete(store());
+            Files.deleteIfExists(key());
             copy("/access/network.proto", schema());
             copy("/access/inventory.json", inventory());
             return again;

@@ -4,6 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.proto.Protoc;
@@ -71,9 +72,9 @@ final class DemoPage {
         out.flush();
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 KvStore store = KvStores.open("memory:");
-                ConfigRoot root = network(store);
-                TokenFolder folder =
-                        new TokenFolder(Files.createTempDirectory(terminal.temporaryFolder(), "revtree-demo"))) {
+                PrivateFolder folder =
+                        new PrivateFolder(Files.createTempDirectory(terminal.temporaryFolder(), "revtree-demo"));
+                ConfigRoot root = network(store, Keyring.generate(folder.path().resolve("key")))) {
             TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
             String writer = tokens.add("Ben", Role.WRITE);
             String reader = tokens.add("Rita", Role.READ);
@@ -94,8 +95,8 @@ final class DemoPage {
         }
     }
 
-    /** A temporary folder for the file of tokens and its lock, which is deleted at the end. */
-    private record TokenFolder(Path path) implements Closeable {
+    /** A temporary folder for the key, and for the file of tokens and its lock, which is deleted at the end. */
+    private record PrivateFolder(Path path) implements Closeable {
 
         @Override
         public void close() throws IOException {
@@ -108,13 +109,15 @@ final class DemoPage {
         }
     }
 
-    private ConfigRoot network(KvStore store) throws IOException {
+    private ConfigRoot network(KvStore store, Keyring keyring) throws IOException {
         FileDescriptorSet files = compiled();
         Schema.Builder builder = Schema.builder(files, "access.Network")
                 .anyTypes(files)
                 .deepMerge()
                 .rules()
-                .unique(NetworkRules.UNIQUE);
+                .unique(NetworkRules.UNIQUE)
+                .secret(NetworkRules.SECRET)
+                .sealWith(keyring.publicKey());
         NetworkRules.REFERENCES.forEach(builder::refersTo);
         Schema schema = builder.build();
         JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
@@ -122,12 +125,14 @@ final class DemoPage {
         age = Duration.ofDays(40);
         ConfigRoot root = ConfigRoot.builder(store, schema)
                 .clock(past.withZone(ZoneOffset.UTC))
+                .keyring(keyring)
                 .author("Anna")
                 .message("Import the inventory")
                 .create(json.readWhole(JsonSource.ofJson(resource("/access/inventory.json")), schema.root()));
         root.tag("as-delivered");
         set(root, 21, "planning", "Move to the business VLAN", DEVICE, "vlan=77", "labels.contract=business");
         set(root, 9, "field service", "Exchange the unit", DEVICE, "model=G4-2", "serial_number=FJRD00AA17B2");
+        set(root, 9, "field service", "Set the community of the new unit", DEVICE, "snmp_community=fjord-7Kq2");
         ConfigBranch upgrade = root.branch("upgrade", "main");
         set(upgrade, 8, "planning", "Prepare VLAN 300", DEVICE, "vlan=300");
         set(upgrade, 8, "planning", "Prepare VLAN 300", "/devices/onu-07-12", "vlan=300");

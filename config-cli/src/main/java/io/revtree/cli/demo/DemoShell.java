@@ -35,6 +35,7 @@ final class DemoShell {
         Map<String, String> environment = new HashMap<>(terminal.environment());
         environment.put("REVTREE_STORE", "rocksdb:" + store);
         environment.put("REVTREE_SERVER", "");
+        environment.put("REVTREE_KEY_FILE", "");
         this.program = program;
         this.terminal = terminal.with(terminal.out(), Map.copyOf(environment));
         this.out = out;
@@ -61,10 +62,19 @@ final class DemoShell {
 
     /** Runs a command that the tree must refuse, and prints its error below its results. */
     void runRefused(String... args) {
+        runWithStderr(REFUSED, args);
+    }
+
+    /** Runs a command that has notes for its user, and prints them below its results. */
+    void runWithNotes(String... args) {
+        runWithStderr(0, args);
+    }
+
+    private void runWithStderr(int expectedCode, String[] args) {
         type(args);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         int code = program.run(new Terminal(terminal.in(), printed, printed, terminal.environment()), args);
-        String unused = show(printed.toString(StandardCharsets.UTF_8), code, REFUSED);
+        String unused = show(printed.toString(StandardCharsets.UTF_8), code, expectedCode);
     }
 
     /** Runs a command in a new process, which shares only the files with this one. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The rules that both demonstrations add to the example network. Its file lacks them, because they would switch rules on in every tree. */
+/** The rules and the secret that both demonstrations add to the example network. In its file, they would bind every tree. */
 final class NetworkRules {
 
     /** The container that each field refers to. */
@@ -15,6 +15,8 @@ final class NetworkRules {
             "access.LogicalDevice.root_device_id", "/devices")));
 
     static final String UNIQUE = "access.Device.serial_number";
+
+    static final String SECRET = "access.Device.snmp_community";
 
     private NetworkRules() {}
 }
