@@ -2,90 +2,166 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.leaks.Contents;
+import io.revtree.leaks.MarkedText;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the steps of the manual for removing a secret from the history. */
+/** Runs the steps of the manual for removing plain secrets from a tree. */
 class SecretRemovalTest {
 
     private static final Path PAGE = Path.of("../docs/removing-secrets.md");
-    private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
-    private static final String PASSWORD = "hunter2-was-committed";
+
+    /** The beginning of all old passwords. The rest tells where each was committed. */
+    private static final String OLD = "hunter2-";
+
+    private static final List<String> PLACES =
+            List.of("release", "moved", "main", "rollout", "pilot", "experiment", "deleted");
+
+    /** More commits than the smallest span of the history index has. */
+    private static final int INDEXED_COMMITS = 260;
 
     @TempDir
     private Path folder;
 
-    @Test
-    void theStepsOfTheManualRemoveAPasswordWhateverLedToIt() throws IOException {
-        Path inventory = folder.resolve("inventory");
-        CommandLineRun cli = new CommandLineRun(folder)
-                .with("REVTREE_STORE", "rocksdb:" + inventory)
-                .initSmall();
-        cli.run("branch", "older").succeeds();
-        cli.run("add", "/adapters", "id=olt-xgs", "vendor=" + PASSWORD).commit();
-        cli.run("tag", "before-upgrade").succeeds();
-        cli.run("tag", "moved").succeeds();
-        for (String branch : List.of("rollout", "deleted")) {
-            cli.run("branch", branch).succeeds();
-            cli.run("set", "/", "name=" + branch, "--branch", branch).commit();
+    private CommandLineRun cli;
+
+    @BeforeEach
+    void commitPlainPasswordsEverywhere() {
+        cli = new CommandLineRun(folder).with("REVTREE_STORE", url("inventory"));
+        Path schema = cli.file("network.proto", CommandLineRun.NETWORK_SOURCE);
+        run("init", "--schema", schema.toString(), "--root", "access.Network", "--format-version", "1");
+        run("compress");
+        add("olt-01", "release", "main");
+        run("tag", "release");
+        run("branch", "left", "main");
+        add("moved", "moved", "left");
+        run("tag", "before-upgrade", "left");
+        run("tag", "before-upgrade", "main");
+        run("branch", "-d", "left");
+        for (String branch : List.of("rollout", "experiment", "deleted")) {
+            run("branch", branch, "main");
+            add(branch, branch, branch);
         }
-        cli.run("branch", "-d", "deleted").succeeds();
-        cli.run("tag", "moved", "older").succeeds();
-        try (KvStore store = KvStores.open("rocksdb:" + inventory);
+        run("branch", "pilot", "rollout");
+        add("pilot", "pilot", "pilot");
+        run("set", "/", "name=rollout", "--branch", "rollout");
+        run("branch", "-d", "deleted");
+        add("olt-02", "main", "main");
+    }
+
+    /** Adds a device whose long model makes its object worth compressing. */
+    private void add(String device, String place, String branch) {
+        run(
+                "add",
+                "/devices",
+                "id=" + device,
+                "snmp_community=" + OLD + place,
+                "model=" + "x".repeat(500),
+                "--branch",
+                branch);
+    }
+
+    @Test
+    void theStepsOfTheManualRemoveAllPlainSecretsAndKeepTheStates() throws IOException {
+        try (KvStore store = KvStores.open(url("inventory"));
                 ConfigRoot root = ConfigRoot.load(store)) {
             var unused = root.pin("main", Duration.ofDays(1));
-        }
-        assertThat(filesWithPassword(inventory)).isPositive();
-
-        for (String line : Files.readAllLines(PAGE)) {
-            if (line.startsWith("./revtree ")) {
-                cli.run(arguments(line)).succeeds();
+            Message network = root.get("/");
+            var name = network.getDescriptorForType().findFieldByName("operator");
+            for (int i = 0; i < INDEXED_COMMITS; i++) {
+                root.update("/", network.toBuilder().setField(name, "n" + i).build());
             }
         }
+        Map<String, byte[]> before = objects("inventory");
+        assertThat(PLACES)
+                .allMatch(place -> !new MarkedText(OLD + place).foundIn(before).isEmpty());
+        assertThat(new MarkedText(OLD).foundIn(Contents.of(folder.resolve("inventory"))))
+                .isNotEmpty();
 
-        Path clean = folder.resolve("clean");
-        assertThat(filesWithPassword(clean)).isZero();
-        cli.with("REVTREE_STORE", "rocksdb:" + clean).run("verify").succeeds();
-        assertThat(cli.run("get", "/adapters/olt-xgs").out()).contains("Acme");
-        assertThat(cli.run("branch").lines()).hasSize(2);
+        String printed = runAll(steps());
+
+        Map<String, byte[]> after = objects("clean");
+        assertThat(after.keySet()).as("the history index").anyMatch(name -> name.startsWith("ref heads/~"));
+        assertThat(new MarkedText(OLD).foundIn(after)).isEmpty();
+        assertThat(new MarkedText(OLD).foundIn(Contents.of(folder.resolve("clean"))))
+                .isEmpty();
+        assertThat(printed).doesNotContain(OLD).contains("kept 4\n");
+        cli.with("REVTREE_STORE", url("clean")).run("verify").succeeds();
+        assertThat(revealed("olt-01", "main")).isEqualTo("fjord-7Kq2");
+        assertThat(revealed("olt-02", "main")).isEqualTo(OLD + "main");
+        assertThat(revealed("olt-01", "release")).isEqualTo(OLD + "release");
+        assertThat(revealed("olt-01", "pilot")).isEqualTo("fjord-7Kq2");
+        assertThat(revealed("rollout", "rollout")).isEqualTo(OLD + "rollout");
+        assertThat(revealed("pilot", "pilot")).isEqualTo(OLD + "pilot");
+        run("merge", "pilot");
+        assertThat(revealed("pilot", "main")).isEqualTo(OLD + "pilot");
     }
 
-    private String[] arguments(String line) {
-        return WORD.matcher(line.split(" #", 2)[0])
-                .results()
-                .skip(1)
-                .map(word -> word.group(1) == null ? word.group() : word.group(1))
-                .map(word -> word.replace("rocksdb:./", "rocksdb:" + folder + "/"))
-                .toArray(String[]::new);
+    @Test
+    void aBranchThatLacksTheMergeOfItsParentKeepsAPlainMergeBaseWhichThePruneCounts() throws IOException {
+        String printed = runAll(steps().map(step -> step.replace("merge rollout", "merge main")));
+
+        assertThat(new MarkedText(OLD).foundIn(objects("clean"))).isNotEmpty();
+        assertThat(printed).contains("kept 6\n");
     }
 
-    private static long filesWithPassword(Path store) {
-        try (Stream<Path> files = Files.walk(store)) {
-            return files.filter(Files::isRegularFile)
-                    .filter(file -> read(file).contains(PASSWORD))
-                    .count();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private Stream<String> steps() throws IOException {
+        return Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith("./revtree "))
+                .map(line ->
+                        line.replace("rocksdb:./", "rocksdb:" + folder + "/").replace("inventory.key", key()));
     }
 
-    private static String read(Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private String runAll(Stream<String> steps) {
+        StringBuilder printed = new StringBuilder();
+        steps.forEach(step -> printed.append(run(ShownCommand.arguments(step))));
+        return printed.toString();
+    }
+
+    private String run(String... arguments) {
+        CommandLineRun.Result result = cli.run(arguments);
+        assertThat(result.code()).as("%s", result).isZero();
+        return result.out() + result.err();
+    }
+
+    private String revealed(String device, String revision) {
+        return run(
+                        "get",
+                        "/devices/" + device,
+                        "--field",
+                        "snmp_community",
+                        "--at",
+                        revision,
+                        "--reveal",
+                        "--key-file",
+                        key())
+                .strip();
+    }
+
+    private String key() {
+        return folder.resolve("inventory.key").toString();
+    }
+
+    private String url(String store) {
+        return "rocksdb:" + folder.resolve(store);
+    }
+
+    private Map<String, byte[]> objects(String name) {
+        try (KvStore store = KvStores.open(url(name))) {
+            return Contents.of(store);
         }
     }
 }
