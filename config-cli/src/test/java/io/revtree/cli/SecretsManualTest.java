@@ -1,0 +1,101 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of docs/secrets.md. {@link SecretOptionsTest} runs those on marks, and {@link KeysTest} those on keys. */
+class SecretsManualTest {
+
+    private static final String PROTO = """
+            syntax = "proto3";
+            package lab;
+            import "revtree/options.proto";
+            message Lab {
+              repeated Switch switches = 1 [(revtree.child_node) = {key: "name"}];
+              repeated Switch devices = 2 [(revtree.child_node) = {key: "name"}];
+            }
+            message Switch {
+              string name = 1;
+              string password = 2;
+              bytes private_key = 3;
+            }
+            """;
+
+    private static final String STDIN = "typed-on-stdin";
+    private static final Pattern SUBSTITUTION = Pattern.compile("\"\\$\\((.*)\\)\"");
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun revtree;
+
+    @BeforeEach
+    void createTree() {
+        revtree = new CommandLineRun(folder);
+        revtree.run(
+                        "init",
+                        "--root",
+                        "lab.Lab",
+                        "--schema",
+                        revtree.file("lab.proto", PROTO).toString())
+                .commit();
+        run("./revtree add /switches name=s1");
+        run("./revtree add /devices name=olt-01");
+    }
+
+    @Test
+    void theFirstExampleSealsAndReveals() throws IOException {
+        List<String> printed = runSection("# Secrets");
+
+        assertThat(printed).hasSize(5);
+        assertThat(printed.get(3)).contains("\"password\": \"revtree:sealed:").doesNotContain("correct-horse");
+        assertThat(printed.get(4)).contains("\"password\": \"correct-horse\"");
+    }
+
+    @Test
+    void aValueFromStdinIsSealedAndRevealed() throws IOException {
+        run("./revtree keygen tree.key");
+        run("./revtree schema --secret lab.Switch.password --secret lab.Switch.private_key --seal-with tree.key");
+
+        assertThat(runSection("## Files in Git")).hasSize(3).noneMatch(printed -> printed.contains(STDIN));
+        assertThat(runSection("## Revealing")).hasSize(2).allMatch(printed -> printed.contains(STDIN));
+    }
+
+    /** Runs the commands between a heading and the next one, and returns the output of each. */
+    private List<String> runSection(String heading) throws IOException {
+        return Files.readAllLines(Path.of("../docs/secrets.md")).stream()
+                .dropWhile(line -> !line.equals(heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .filter(line -> line.startsWith("./revtree "))
+                .map(this::run)
+                .toList();
+    }
+
+    /** Runs a line as a shell would, but with the streams of the test in place of redirections. */
+    private String run(String line) {
+        String command = SUBSTITUTION
+                .matcher(line)
+                .replaceAll(
+                        inner -> Matcher.quoteReplacement(run(inner.group(1)).strip()))
+                .replaceFirst(" [<>] \\S+", "");
+        CommandLineRun.Result result = revtree.runWith(
+                STDIN,
+                Stream.of(ShownCommand.arguments(command))
+                        .map(word ->
+                                word.endsWith(".key") ? folder.resolve(word).toString() : word)
+                        .toArray(String[]::new));
+        assertThat(result.code()).as("%s", result).isZero();
+        return result.out();
+    }
+}
