@@ -180,6 +180,11 @@ final class Revtree implements Program, Runnable {
         return line;
     }
 
+    /** Returns whether a word is the name of a subcommand. */
+    static boolean isCommand(String word) {
+        return COMMANDS.containsKey(word);
+    }
+
     /** Returns the words that may name the subcommand; for completion, those of the line that is completed too. */
     private static List<String> named(String... args) {
         if (args.length > 0 && args[0].equals(CompleteCommand.NAME)) {

@@ -28,7 +28,9 @@ final class TypedValues {
 
     /** Returns the values among the arguments of the program. */
     static TypedValues of(List<String> arguments) {
-        return arguments.stream().anyMatch(COMMANDS::contains) ? new TypedValues(arguments) : NONE;
+        String command =
+                arguments.stream().filter(Revtree::isCommand).findFirst().orElse("");
+        return COMMANDS.contains(command) ? new TypedValues(arguments) : NONE;
     }
 
     /** Returns whether the command takes no values. */

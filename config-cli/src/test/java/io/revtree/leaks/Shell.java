@@ -6,7 +6,10 @@ import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
 import io.revtree.leaks.Attempt.Fate;
 import io.revtree.leaks.Evidence.Place;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -55,7 +58,7 @@ final class Shell {
                                 it.path())),
                 Door.changing("seal", this::sealAndImport));
         return Stream.concat(
-                        atOnce.filter(d -> !d.name().equals("seal")).map(door -> door.without(Fate.CONFLICTING)),
+                        atOnce.map(door -> door.without(Fate.CONFLICTING)),
                         Stream.of(Door.changing("edit", this::edit)))
                 .toList();
     }
@@ -92,10 +95,27 @@ final class Shell {
         cli.with("EDITOR", "cp " + cli.file("typed", text));
     }
 
+    /** Checks that a kept text is for its owner alone, and does not open without its key. */
+    void checkLocked(Result kept) throws IOException {
+        Matcher advice = advice(kept);
+        String file = advice.group(1);
+        assertThat(Files.getPosixFilePermissions(Path.of(file)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(run("", "edit", "--resume", file).err())
+                .contains("is encrypted, since it may have a secret; add --unlock");
+        assertThat(run("", "edit", "--resume", file, "--unlock", "0".repeat(32)).err())
+                .contains("was locked with another key");
+    }
+
+    private static Matcher advice(Result kept) {
+        Matcher found = RESUME.matcher(kept.err());
+        assertThat(found.find()).as(kept.err()).isTrue();
+        return found;
+    }
+
     /** Continues an edit as its command has advised. */
     Result resume(Result kept, String editor) {
-        Matcher advice = RESUME.matcher(kept.err());
-        assertThat(advice.find()).as(kept.err()).isTrue();
+        Matcher advice = advice(kept);
         cli.with("EDITOR", editor);
         return run("", "edit", "--resume", advice.group(1), "--unlock", advice.group(2));
     }

@@ -100,6 +100,10 @@ final class Slips {
             set|/devices/a|-m|--json={"password":"%s"}
             set|/devices/none|password=%s
             add|/devices|id=a|password=%s
+            set|/devices/a|users[token=%s].token=a
+            get|/devices/a|--field|users[token=%s]
+            find|/devices/*|password=%s
+            find|/devices/*|key=%s!
             seal|/devices/a|password|%s
             seal|/devices/a|password=%s
             """).stream().map(line -> List.of(line.split("\\|", -1))).toList();

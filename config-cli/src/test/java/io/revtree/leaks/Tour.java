@@ -133,11 +133,12 @@ final class Tour {
     }
 
     /** Leaves the text of an edit without a secret behind, and commits one with a syntax error after mending it. */
-    private void keepEdits() {
+    private void keepEdits() throws IOException {
         storeShell.editing("{id: a, label: " + Attempt.PUBLIC + "}", "/devices/a", "--dry-run");
 
         Attempt attempt = new Attempt("d" + doors++, Fate.COMMITTED, "main");
         CommandLineRun.Result kept = storeShell.editing(attempt.yaml() + "\n]]]", attempt.path());
+        storeShell.checkLocked(kept);
         storeShell.resume(kept, "sed -i /]]]/d").commit();
         committed.add(attempt);
     }
@@ -145,6 +146,7 @@ final class Tour {
     private void serve(ConfigRoot root, PrometheusMeterRegistry metrics, String first) throws IOException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         String token = tokens.add("anna", Role.WRITE);
+        String adminToken = tokens.add("ada", Role.ADMIN);
         Library library = new Library(root, evidence);
         try (RevtreeServer server = RevtreeServer.builder(root)
                         .port(0)
@@ -173,6 +175,9 @@ final class Tour {
             http.slip();
             rpc.slip(new Attempt("a", Fate.COMMITTED, "main"));
             createOthers(library);
+            // The server logs this read, whose answer alone has the secret.
+            Http admin = new Http(server.uri(), adminToken, evidence);
+            assertThat(admin.get("/v1/tree/devices/d0?reveal=true")).contains(Attempt.SECRET);
 
             // The log has the paths of requests, default messages have paths, and an error quotes a value that is not
             // secret.

@@ -15,7 +15,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Encryption of a kept text with AES-GCM, under a random key that is printed and never stored. The tree's own key cannot do this: a text
- * with a syntax error has no fields to seal, and a writer cannot reveal what he has sealed.
+ * with a syntax error has no fields to seal, and most writers cannot reveal.
  */
 final class TextLock {
 
