@@ -98,7 +98,10 @@ class DemonstrationIT {
                             .body())
                     .contains("Ben", "write");
             assertEndsOnSignal(process);
-            assertThat(folder.resolve("err-page")).isEmptyFile();
+            assertThat(Files.readAllLines(folder.resolve("err-page")))
+                    .singleElement()
+                    .asString()
+                    .contains("io.revtree.server.reveals");
             assertThat(empty).isEmptyDirectory();
         } finally {
             process.destroyForcibly();
