@@ -14,11 +14,12 @@ import io.revtree.hooks.Worktree;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
+import io.revtree.secrets.EditSealer;
 import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretMerge;
-import io.revtree.tree.Node;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
+import io.revtree.walk.NodePlace;
 import io.revtree.write.TransactionMoves;
 import java.util.ArrayList;
 import java.util.List;
@@ -262,10 +263,15 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
         repository.reading(from, () -> {
-            make(
-                    new EditDescription("restore", at),
-                    RestoreEdit.of(
-                            repository, at, from, base().commit(), base().tree().context()));
+            UnaryOperator<Tree> restore = RestoreEdit.of(
+                    repository, at, from, base().commit(), base().tree().context());
+            make(new EditDescription("restore", at), tree -> {
+                if (worktree.filter() instanceof EditSealer sealer) {
+                    Tree before = tree.shared().seal();
+                    return sealer.sealBrought(before, restore.apply(before).seal());
+                }
+                return restore.apply(tree);
+            });
             return at;
         });
     }
@@ -371,7 +377,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         Tree edited = tree().seal();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
-            conflicts.addAll(changedConditions(head.tree(), began, edited));
+            conflicts.addAll(changedConditions(head.tree(), head.commit(), began, edited));
             return merger(head).of(began.tree(), head.tree(), edited);
         });
         conflicts.addAll(merged.conflicts());
@@ -422,7 +428,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         Tree next = repository.ancestor(commit, branch.head().tree());
         Tree edited = tree().seal();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
-            List<Conflict> changed = changedConditions(next, began, edited);
+            List<Conflict> changed = changedConditions(next, commit, began, edited);
             if (!changed.isEmpty()) {
                 throw new MergeConflictException(ThreeWayMerge.inPathOrder(changed, edited));
             }
@@ -552,7 +558,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {
-        List<Conflict> changedConditions = changedConditions(head.tree(), began, made);
+        List<Conflict> changedConditions = changedConditions(head.tree(), head.commit(), began, made);
         ThreeWayMerge.Merged merged = merger(head).of(began.tree(), head.tree(), made);
         if (changedConditions.isEmpty()) {
             Tree next = merged.orThrow().seal();
@@ -568,10 +574,19 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /**
      * Returns conflicts for the places that the user requires, and for those that hooks based a decision on, if they
-     * changed since the transaction began.
+     * changed since the transaction began. A secret that was sealed under other marks or rules conflicts too.
      */
-    private List<Conflict> changedConditions(Tree now, Base began, Tree made) {
+    private List<Conflict> changedConditions(Tree now, CommitObject newest, Base began, Tree made) {
         List<Conflict> changedConditions = new ArrayList<>();
+        NodePlace sealed = newest.schema().equals(began.commit().schema()) ? null : sealing.somePlace();
+        if (sealed != null
+                && !repository
+                        .secrets()
+                        .sealsAlike(
+                                repository.schemas().next(began.commit().schema()),
+                                repository.schemas().next(newest.schema()))) {
+            changedConditions.add(new Conflict(sealed.toString(), "", null, null, null));
+        }
         for (ExpectedContent wanted : expected) {
             // Edits of other content would be merged as if they had been made on the wanted one.
             if (!wanted.isIn(began.tree()) || !wanted.isIn(now)) {
@@ -606,7 +621,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private @Nullable Message message(Tree tree, ConfigPath path) {
-        return repository.secrets().nodeWithoutPlain(repository.schemas().next(branch.head().commit().schema()), tree, path);
+        return repository
+                .secrets()
+                .nodeWithoutPlain(
+                        repository.schemas().next(branch.head().commit().schema()), tree, path);
     }
 
     /**

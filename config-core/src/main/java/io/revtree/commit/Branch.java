@@ -10,12 +10,12 @@ import io.revtree.history.CommitObject;
 import io.revtree.hooks.Hooks;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
+import io.revtree.secrets.EditSealer;
 import io.revtree.secrets.Sealing;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.thread.SystemCalls;
-import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
@@ -237,7 +237,7 @@ public final class Branch {
      * info then finds their texts made.
      */
     public void sealAhead(CommitInfo info, CommitAttempt edit) {
-        ahead(head -> sealer(head, info.sealing()) == null ? null : edit.onto(head));
+        ahead(head -> sealer(head.commit().schema(), info.sealing()) == null ? null : edit.onto(head));
     }
 
     /** Encrypts as {@link #sealAhead} does, for an upgrade of the schema that marks fields or changes the key. */
@@ -267,9 +267,9 @@ public final class Branch {
         groupCommit.drafted(pending, draft);
     }
 
-    /** Returns the filter that seals the edits of a commit on a head; null if there are no secrets. */
+    /** Returns the filter that seals the edits of a commit, given the schema of its parent; null if there are no secrets. */
     @Nullable
-    FieldFilter sealer(BranchHead head, Sealing sealing) {
-        return repository.sealer(head.commit().schema(), sealing);
+    EditSealer sealer(BlobId schema, Sealing sealing) {
+        return repository.sealer(schema, sealing);
     }
 }

@@ -3,6 +3,7 @@ package io.revtree.commit;
 import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The update that a commit applies to a branch: a new commit, another schema, a merge or a fast-forward. */
@@ -10,6 +11,14 @@ public sealed interface BranchUpdate {
 
     /** Returns the tree that the branch will have. */
     Tree tree();
+
+    /** Returns the schema that a merge or a fast-forward brings; else that of the head, which is given. */
+    default BlobId schemaOr(BlobId head) {
+        if (this instanceof Merge merge) {
+            return Objects.requireNonNullElse(merge.schema, merge.merged.schema());
+        }
+        return this instanceof FastForward forward ? forward.to.schema() : head;
+    }
 
     /** Returns the same update with another tree. A fast-forward becomes a merge, since its commit has its own tree. */
     default BranchUpdate with(Tree other) {

@@ -148,6 +148,7 @@ final class Drafter {
         }
         SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
                 .of(
+                        parent.schema(),
                         repository.schemas().read(parent.schema()),
                         base.tree(),
                         tree,

@@ -7,6 +7,7 @@ import io.revtree.hooks.AfterHookRun;
 import io.revtree.hooks.BeforeHookRun;
 import io.revtree.hooks.Hooks;
 import io.revtree.hooks.SeenChanges;
+import io.revtree.secrets.EditSealer;
 import io.revtree.tree.Tree;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +74,14 @@ public final class HookedAttempt implements CommitAttempt {
 
     private static BranchUpdate withHooks(
             Branch branch, CommitInfo info, BeforeHookRun hooks, BranchHead head, BranchUpdate update) {
-        Tree edited = hooks.onto(
-                branch.treeOf(head, update.tree().context()), update.tree(), () -> branch.sealer(head, info.sealing()));
+        Tree before = branch.treeOf(head, update.tree().context());
+        EditSealer sealer =
+                hooks.hasHooks() ? branch.sealer(update.schemaOr(head.commit().schema()), info.sealing()) : null;
+        // A merge or a restore can bring plain values from before their field was marked.
+        Tree made = sealer == null || update instanceof BranchUpdate.Upgrade
+                ? update.tree()
+                : sealer.sealBrought(before, update.tree().seal());
+        Tree edited = hooks.onto(before, made, sealer);
         return edited == update.tree() ? update : update.with(edited);
     }
 

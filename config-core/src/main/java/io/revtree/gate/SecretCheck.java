@@ -9,14 +9,19 @@ import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretValue;
 import io.revtree.secrets.SecretValue.State;
 import io.revtree.secrets.TreeSecrets;
-import io.revtree.tree.Node;
+import io.revtree.spi.NodeRules;
+import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import io.revtree.walk.NodePair;
+import io.revtree.walk.NodePlace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +43,6 @@ public final class SecretCheck {
     private final Leniency leniency;
     private final List<Violation> violations = new ArrayList<>(0);
     private boolean changesKey;
-    private boolean hadRules;
     private List<NodePair> replaced = List.of();
     private @Nullable Set<ByteString> oldValues;
 
@@ -52,20 +56,20 @@ public final class SecretCheck {
     /**
      * Seals and checks a commit.
      *
-     * @param schemaBefore the schema of the head
+     * @param idBefore the id of the head's schema
+     * @param schemaBefore that schema
      * @param before the tree of the head
      * @param after the sealed tree of the commit
      * @param stored a similar tree that is in the store
      * @throws io.revtree.SecretException if a plain secret cannot be sealed
      */
-    public Result of(TreeSchema schemaBefore, Tree before, Tree after, Tree stored) {
+    public Result of(BlobId idBefore, TreeSchema schemaBefore, Tree before, Tree after, Tree stored) {
         changesKey = !Objects.equals(schemaBefore.sealingKey(), secrets.schema().sealingKey());
-        hadRules = schemaBefore.hasRules();
         Tree was = before.in(secrets.context(), stored);
         Tree now = after.in(secrets.context(), stored);
         // Another schema can make any value a secret, also by a new type for an Any.
         replaced = schemaBefore == secrets.schema() ? secrets.changes(was, now) : withUnchanged(was, now);
-        Tree sealed = TreeSecrets.withFields(after, replaced, this::admitted);
+        Tree sealed = TreeSecrets.withFields(after, replaced, (pair, own) -> admitted(idBefore, pair, own));
         return new Result(sealed, violations);
     }
 
@@ -79,18 +83,30 @@ public final class SecretCheck {
         return all;
     }
 
-    private byte[] admitted(NodePair pair, byte[] given) {
+    private byte[] admitted(BlobId schemaBefore, NodePair pair, byte[] given) {
         EditSealer sealer = new EditSealer(secrets, sealing);
-        Node before = pair.before();
-        byte[] own = sealer.sealPlain(pair.place(), before == null ? new byte[0] : before.own(), given, this::isJudged);
+        // An old violation does not stop the marking of its field.
+        Map<NodePlace, Set<List<Object>>> broken = new HashMap<>(0);
+        byte[] own = sealer.sealPlain(
+                pair.place(),
+                pair.ownBefore(),
+                given,
+                (plain, breach) -> isOld(plain)
+                        && (leniency != Leniency.NONE
+                                || broken.computeIfAbsent(
+                                                plain.place(),
+                                                place ->
+                                                        secrets.breaches(schemaBefore, place, pair.ownBefore()).stream()
+                                                                .map(SecretCheck::identity)
+                                                                .collect(Collectors.toSet()))
+                                        .contains(identity(breach))));
         own = sealer.sealAgain(pair.place(), own, this::needsNewKey);
         secrets.in(pair.place(), own).forEach(this::check);
         return own;
     }
 
-    /** Returns whether a plain value must satisfy its rules. An old violation does not stop the marking of its field. */
-    private boolean isJudged(SecretValue plain) {
-        return !((hadRules || leniency != Leniency.NONE) && isOld(plain));
+    private static List<Object> identity(NodeRules.Breach breach) {
+        return List.of(breach.field(), breach.rule());
     }
 
     private boolean needsNewKey(SecretValue value) {
@@ -122,18 +138,16 @@ public final class SecretCheck {
     }
 
     private @Nullable String ofRetired(SecretValue value) {
-        if (isOld(value)) {
-            return !changesKey || leniency != Leniency.NONE
-                    ? null
-                    : "must be sealed with the new key, but " + value.whyHidden(sealing.keyring())
-                            + "; if its key is lost, go on with --keep-violations";
-        }
         String keys = "is sealed with the key " + value.keyId() + ", not with the branch's key "
                 + Objects.toString(secrets.keyId(), "(none)");
         if (sealing.isWritten(value)) {
             return keys + "; export the file again, or seal the value anew with revtree seal";
         }
-        return sealing.admitsRetiredKeys() ? null : keys + ", and " + value.whyHidden(sealing.keyring());
+        boolean isAdmitted = leniency != Leniency.NONE || sealing.admitsRetiredKeys() || (!changesKey && isOld(value));
+        return isAdmitted
+                ? null
+                : keys + ", and " + sealing.whyNotAgain(secrets, value)
+                        + "; if its key is lost, go on with --keep-violations";
     }
 
     /** Returns whether the head has a value at the same place, but perhaps at another position. */

@@ -3,7 +3,6 @@ package io.revtree.hooks;
 import io.revtree.TransactionId;
 import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,23 +30,28 @@ public final class BeforeHookRun {
         this.seen = first;
     }
 
+    /** Returns whether there are hooks to call. */
+    public boolean hasHooks() {
+        return hooks.hasBefore();
+    }
+
     /**
      * Returns the tree that the commit puts on a head, with the edits of the hooks.
      *
      * @param head the head's tree
      * @param made the tree that the commit makes from it, without hooks; it is returned if the hooks edit nothing
-     * @param filter supplies the filter for the edits of hooks; null for none
+     * @param filter the filter for the edits of hooks; null for none
      * @throws io.revtree.RejectedChangeException if a hook throws
      */
-    public Tree onto(Tree head, Tree made, Supplier<@Nullable FieldFilter> filter) {
-        if (!hooks.hasBefore()) {
+    public Tree onto(Tree head, Tree made, @Nullable FieldFilter filter) {
+        if (!hasHooks()) {
             return made;
         }
         Tree sealed = made.seal();
         if (seen != null && seen.isAll(head, sealed)) {
             return made;
         }
-        Worktree worktree = new Worktree(hooks, id, filter, sealed);
+        Worktree worktree = new Worktree(hooks, id, () -> filter, sealed);
         hooks.show(worktree, head, sealed, seen);
         Tree result = worktree.tree();
         boolean isUnedited = result == sealed && worktree.required().isEmpty();

@@ -219,7 +219,7 @@ public final class TreeOpener {
         TreeSecrets secrets = new SecretBook(id -> schema, id -> context, ruleBook).of(schemaId);
         SecretCheck.Result sealed = secrets == null
                 ? new SecretCheck.Result(given, List.of())
-                : new SecretCheck(secrets, info.sealing(), info.leniency()).of(schema, empty, given, empty);
+                : new SecretCheck(secrets, info.sealing(), info.leniency()).of(schemaId, schema, empty, given, empty);
         Tree tree = sealed.tree();
         settings.allChecks(ruleBook)
                 .of(

@@ -3,7 +3,6 @@ package io.revtree.secrets;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
-import io.revtree.LimitExceededException;
 import io.revtree.SealedText;
 import io.revtree.schema.NodeType;
 import io.revtree.spi.NodeRules;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,8 +31,7 @@ import java.util.stream.Collectors;
  */
 public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldFilter {
 
-    /** Bound on the work for one node. The texts of this many short values fill a third of the largest node. */
-    private static final int NEW_SECRETS_MAX = 100_000;
+    private record Sealed(SecretValue plain, ByteString text) {}
 
     @Override
     public byte[] admit(NodeType root, ConfigPath path, byte[] stored, byte[] given) {
@@ -45,7 +44,17 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
             Set<ByteString> known = bytesOf(secrets.in(place, stored));
             retired.stream().filter(value -> !known.contains(value.bytes())).forEach(sealing::noteWritten);
         }
-        return sealPlain(place, stored, own, value -> true);
+        return sealPlain(place, stored, own);
+    }
+
+    /** Returns the later of two sealed trees without the plain values that it has brought from history. */
+    public Tree sealBrought(Tree before, Tree after) {
+        return TreeSecrets.withFields(
+                after, secrets.changes(before, after), (pair, own) -> sealPlain(pair.place(), pair.ownBefore(), own));
+    }
+
+    byte[] sealPlain(NodePlace place, byte[] stored, byte[] own) {
+        return sealPlain(place, stored, own, (value, breach) -> false);
     }
 
     /** Drops the white space around a sealed text, which a block of YAML or a copy from a terminal adds. */
@@ -62,32 +71,28 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
      * Returns own fields without plain secrets; the same array if they have none.
      *
      * @param stored the fields before, whose texts are kept for equal values if the commit can reveal them
-     * @param isJudged tells the plain values that must satisfy their rules
+     * @param isExcused tells the broken rules that do not count for a plain value
      */
-    public byte[] sealPlain(NodePlace place, byte[] stored, byte[] own, Predicate<SecretValue> isJudged) {
+    public byte[] sealPlain(
+            NodePlace place, byte[] stored, byte[] own, BiPredicate<SecretValue, NodeRules.Breach> isExcused) {
         List<SecretValue> values = secrets.in(place, own);
         List<SecretValue> plain =
                 values.stream().filter(value -> !value.isSealed()).toList();
         if (plain.isEmpty()) {
             return own;
         }
-        if (plain.size() > NEW_SECRETS_MAX) {
-            throw new LimitExceededException(
-                    place.toString(),
-                    "has more than " + NEW_SECRETS_MAX + " new secrets; spread them over several nodes");
-        }
         Map<ByteString, Deque<ByteString>> equal = replacedTexts(place, stored, values, plain);
-        Map<List<String>, ByteString> texts = new LinkedHashMap<>();
+        Map<List<String>, Sealed> texts = new LinkedHashMap<>();
         byte[] sealed = secrets.replaced(place, own, value -> {
             if (value.isSealed()) {
                 return value.bytes();
             }
             Deque<ByteString> kept = equal.get(value.withContext());
             ByteString text = kept == null || kept.isEmpty() ? sealing.seal(secrets, value) : kept.remove();
-            texts.put(spelling(value.field()), isJudged.test(value) ? text : ByteString.EMPTY);
+            texts.put(spelling(value.field()), new Sealed(value, text));
             return text;
         });
-        noteBreaches(plain.get(0).place(), own, sealed, texts);
+        noteBreaches(plain.get(0).place(), own, sealed, texts, isExcused);
         return sealed;
     }
 
@@ -109,12 +114,13 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         return texts;
     }
 
-    /**
-     * Keeps for the gate the rules that only the plain values break. The gate finds all other violations itself.
-     *
-     * @param texts the text for each plain value; an empty one for a value that is not judged
-     */
-    private void noteBreaches(NodePlace place, byte[] plain, byte[] sealed, Map<List<String>, ByteString> texts) {
+    /** Keeps for the gate the rules that only the plain values break. The gate finds all other violations itself. */
+    private void noteBreaches(
+            NodePlace place,
+            byte[] plain,
+            byte[] sealed,
+            Map<List<String>, Sealed> texts,
+            BiPredicate<SecretValue, NodeRules.Breach> isExcused) {
         List<NodeRules.Breach> breaches = secrets.breaches(place, plain);
         if (breaches.isEmpty()) {
             return;
@@ -122,11 +128,12 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         Set<NodeRules.Breach> others = new HashSet<>(secrets.breaches(place, sealed));
         Map<ByteString, List<NodeRules.Breach>> byText = new HashMap<>();
         for (NodeRules.Breach breach : breaches) {
-            if (!others.contains(breach)) {
-                // No breach is lost, even if the rule names its place in another way.
-                ByteString text = texts.getOrDefault(
-                        spelling(breach.field()), texts.values().iterator().next());
-                byText.computeIfAbsent(text, absent -> new ArrayList<>()).add(breach);
+            // No breach is lost, even if the rule names its place in another way.
+            Sealed value = texts.getOrDefault(
+                    spelling(breach.field()), texts.values().iterator().next());
+            if (!others.contains(breach) && !isExcused.test(value.plain(), breach)) {
+                byText.computeIfAbsent(value.text(), absent -> new ArrayList<>())
+                        .add(breach);
             }
         }
         byText.forEach(sealing::noteBreaches);
@@ -171,7 +178,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
             if (text == null) {
                 throw TreeSecrets.refusal(
                         old,
-                        "is a secret that must be sealed for its new path, but " + old.whyHidden(sealing.keyring()));
+                        "is a secret that must be sealed for its new path, but " + sealing.whyNotAgain(secrets, old));
             }
             return text;
         });

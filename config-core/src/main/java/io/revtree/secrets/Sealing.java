@@ -6,6 +6,7 @@ import io.revtree.SealedText;
 import io.revtree.Violation;
 import io.revtree.spi.NodeRules;
 import io.revtree.tree.Tree;
+import io.revtree.walk.NodePlace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ public final class Sealing {
     private @Nullable Memory memory;
 
     private volatile boolean admitsRetiredKeys;
+    private volatile boolean choosesKey;
 
     private static final class Memory {
         final Map<ByteString, Made> byText = new HashMap<>();
@@ -57,6 +59,11 @@ public final class Sealing {
         admitsRetiredKeys = true;
     }
 
+    /** Lets the commit seal secrets with a key that the keyring lacks, because its writer names that key. */
+    public void chooseKey() {
+        choosesKey = true;
+    }
+
     public boolean admitsRetiredKeys() {
         return admitsRetiredKeys;
     }
@@ -77,21 +84,45 @@ public final class Sealing {
         if (text == null) {
             text = secrets.sealed(kept);
             memory().byOrigin.put(origin, text);
-            memory().byText.put(text, new Made(kept, List.of()));
         }
+        memory().byText.put(text, new Made(kept, List.of()));
         return text;
     }
 
     /** Returns a text for the value of another one, at another place or with another key; null if it cannot be revealed. */
     synchronized @Nullable ByteString sealAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
-        ByteString plain = reveal(old);
+        Made earlier = memory().byText.get(old.bytes());
+        ByteString plain = earlier != null || trusts(secrets) ? reveal(old) : null;
         if (plain == null) {
             return null;
         }
         ByteString text = seal(secrets, place.holding(plain));
-        Made earlier = memory().byText.get(old.bytes());
         noteBreaches(text, earlier == null ? List.of() : earlier.breaches());
         return text;
+    }
+
+    /** Returns whether revealed values may get the key of a schema. A merge could bring the key of an outsider. */
+    private boolean trusts(TreeSecrets secrets) {
+        String keyId = secrets.keyId();
+        return choosesKey || (keyring != null && keyId != null && keyring.find(keyId) != null);
+    }
+
+    /** Returns why a text cannot be sealed again, with the remedy. */
+    public String whyNotAgain(TreeSecrets secrets, SecretValue old) {
+        return keyring == null || trusts(secrets)
+                ? old.whyHidden(keyring)
+                : "is not given to the key " + secrets.keyId() + ", which " + keyring.file()
+                        + " lacks; use the file that has both keys";
+    }
+
+    /** Returns the place of a secret that this commit has sealed; null if there is none. */
+    public synchronized @Nullable NodePlace somePlace() {
+        return memory == null
+                ? null
+                : memory.byText.values().stream()
+                        .map(made -> made.plain().place())
+                        .findAny()
+                        .orElse(null);
     }
 
     /** Returns the value of a text that this commit has made for its place, or that the keys reveal; else null. */

@@ -55,6 +55,13 @@ public final class SecretBook {
         return secrets;
     }
 
+    /** Returns whether a value that was sealed under one schema is a secret with the same rules under a later one; false in doubt. */
+    public boolean sealsAlike(BlobId earlier, BlobId later) {
+        TreeSchema was = schemas.apply(earlier);
+        TreeSchema now = schemas.apply(later);
+        return now.secretFields().containsAll(was.secretFields()) && (!now.hasRules() || now.hasSameRulesAs(was));
+    }
+
     /**
      * Returns the changes between two sealed trees for a preview. A state from before a field was marked has plain values,
      * which these changes hide.

@@ -35,10 +35,17 @@ final class SecretScan {
     /** More messages within one another than any reader unpacks. */
     private static final int DEPTH_MAX = 320;
 
+    /** Bounds on time and memory for one node. The texts of this many short values fill a third of the largest node. */
+    private static final int SECRETS_MAX = 100_000;
+
+    private static final int CONTEXT_BYTES_MAX = 32 << 20;
+
     private final TreeSecrets secrets;
     private final NodePlace place;
     private final byte[] own;
     private final Function<SecretValue, ByteString> change;
+    private int count;
+    private long contextBytes;
 
     /** The replacement of one occurrence of a field; null keeps it. */
     private interface Visitor {
@@ -74,6 +81,11 @@ final class SecretScan {
         Map<Integer, Integer> counts = new HashMap<>(0);
         return fields(from, to, path, isSecret, cursor -> {
             FieldDescriptor field = type.findFieldByNumber(cursor.number());
+            boolean canHoldText = cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED
+                    || cursor.wireType() == WireFormat.WIRETYPE_START_GROUP;
+            if (field == null && isSecret && canHoldText) {
+                return secret(Kind.UNREADABLE, cursor.from(), cursor.end(), path);
+            }
             if (field == null || !holdsBytes(field, cursor) || !(isSecret || secrets.leadsToSecret(field))) {
                 return null;
             }
@@ -111,7 +123,15 @@ final class SecretScan {
             return null;
         }
         ByteString bytes = UnsafeByteOperations.unsafeWrap(own, from, to - from);
-        ByteString changed = change.apply(new SecretValue(place, path.fieldPath(), path.context(place), kind, bytes));
+        ByteString context = path.context(place);
+        contextBytes += context.size();
+        if (++count > SECRETS_MAX || contextBytes > CONTEXT_BYTES_MAX) {
+            throw new LimitExceededException(
+                    place.toString(),
+                    "has more than " + SECRETS_MAX + " secrets, or their paths have more than " + CONTEXT_BYTES_MAX
+                            + " bytes together; spread them over several nodes");
+        }
+        ByteString changed = change.apply(new SecretValue(place, path.fieldPath(), context, kind, bytes));
         return changed.equals(bytes) ? null : changed.toByteArray();
     }
 

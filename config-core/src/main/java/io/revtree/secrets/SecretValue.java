@@ -26,7 +26,7 @@ public record SecretValue(NodePlace place, FieldPath field, ByteString context, 
     public enum Kind {
         STRING,
         BYTES,
-        /** The content of an Any that the schema cannot read, so that its secrets cannot be found. */
+        /** An unknown field, or the content of an Any that the schema cannot read, so that its secrets cannot be found. */
         UNREADABLE
     }
 
@@ -77,7 +77,7 @@ public record SecretValue(NodePlace place, FieldPath field, ByteString context, 
     }
 
     /** Returns why a sealed text cannot be revealed, with the remedy. */
-    public String whyHidden(@Nullable Keyring keys) {
+    String whyHidden(@Nullable Keyring keys) {
         String keyId = keyId();
         if (keys == null) {
             return "needs the private key; give the key file, as with --key-file";

@@ -67,7 +67,7 @@ public final class SingleSecret {
         Sealing sealing = new Sealing(null);
         byte[] given =
                 with(target, isText ? plain.toStringUtf8() : Base64.getEncoder().encodeToString(plain.toByteArray()));
-        byte[] sealed = new EditSealer(secrets, sealing).sealPlain(place, new byte[0], given, value -> true);
+        byte[] sealed = new EditSealer(secrets, sealing).sealPlain(place, new byte[0], given);
         SecretValue made = secrets.in(place, sealed).stream()
                 .filter(value -> sealing.reveal(value) != null)
                 .findFirst()

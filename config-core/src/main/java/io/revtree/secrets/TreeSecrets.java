@@ -153,7 +153,12 @@ public final class TreeSecrets {
 
     /** Returns the rules that own fields break at a place, which has the types of the schema. */
     List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
-        return rules.breaches(id, place, own);
+        return breaches(id, place, own);
+    }
+
+    /** Returns the rules of another schema that own fields break. */
+    public List<NodeRules.Breach> breaches(BlobId other, NodePlace place, byte[] own) {
+        return rules.breaches(other, place, own);
     }
 
     /**
@@ -165,7 +170,7 @@ public final class TreeSecrets {
         if (plain.kind() == SecretValue.Kind.UNREADABLE) {
             throw refusal(
                     plain,
-                    "is secret, but holds an Any that the schema cannot read, so it cannot be sealed; add the file of its type to the schema");
+                    "is secret, but has content that the schema cannot read, such as an unknown field or an Any of an unknown type; add that to the schema");
         }
         byte[] ciphertext = encrypter(plain)
                 .encrypt(plain.bytes().toByteArray(), plain.context().toByteArray());

@@ -16,6 +16,11 @@ public record NodePair(
         return new NodePair(place, after, before);
     }
 
+    /** Returns the own fields of the earlier state; none for an added node. */
+    public byte[] ownBefore() {
+        return before == null ? new byte[0] : before.own();
+    }
+
     /** Returns whether the states differ only in their children. */
     public boolean keepsOwn() {
         return before != null && after != null && before.ownEquals(after);

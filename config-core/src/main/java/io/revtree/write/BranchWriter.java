@@ -86,19 +86,24 @@ public record BranchWriter(
 
     /** Prepares to replace the stored schema by that of the program. */
     public PreparedCommit schemaUpgrade(String message) {
+        Supplier<CommitInfo> choosingKey = () -> {
+            CommitInfo info = infos.apply(message);
+            info.sealing().chooseKey();
+            return info;
+        };
         CommitAttempt upgrade = head -> new BranchUpdate.Upgrade(head.tree());
         return new PreparedCommit() {
             @Override
             public ConfigPreview preview() {
                 checkMayCommit();
                 BranchHead head = branch.refresh();
-                return HookedAttempt.preview(branch, infos.apply(message), head, upgrade.onto(head), null);
+                return HookedAttempt.preview(branch, choosingKey.get(), head, upgrade.onto(head), null);
             }
 
             @Override
             public CommitOutcome submit() {
                 checkMayCommit();
-                CommitInfo info = infos.apply(message);
+                CommitInfo info = choosingKey.get();
                 branch.sealUpgradeAhead(info);
                 return HookedAttempt.commit(branch, info, upgrade, null).outcome();
             }

@@ -47,9 +47,7 @@ final class ConflictDecider implements Function<Conflict, MergeChoice> {
         }
         // With conflicts there would be no commit, which hooks and checks could see.
         Tree next = update.tree().seal();
-        BlobId schema = update instanceof BranchUpdate.Merge merge && merge.schema() != null
-                ? merge.schema()
-                : head.commit().schema();
+        BlobId schema = update.schemaOr(head.commit().schema());
         return new ConfigPreview(
                 writer.repository().previewed(schema, head.tree().in(next.context()), next),
                 ThreeWayMerge.inPathOrder(left, next));

@@ -14,16 +14,21 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.revtree.ChangeKind;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
+import io.revtree.Schema;
+import io.revtree.SealedText;
 import io.revtree.Violation;
 import io.revtree.sealing.fleet.Device;
+import io.revtree.sealing.fleet.Fleet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -240,5 +245,100 @@ class HistoryTest {
         assertThat(root.head().revealed(spoiled::add).list("/devices").get(0))
                 .isEqualTo(device("a").setNote("kept").setPassword("anew").build());
         assertThat(spoiled).map(Violation::path).containsExactly(B);
+    }
+
+    @Test
+    void aRestoreOrAMergeGoesOnAfterTheKeyIsLost() {
+        fleets.create().tag("old");
+        fleets.keys = Keyring.generate(fleets.folder.resolve("new"));
+        ConfigRoot root = fleets.with(fleets.marked(), true);
+        ConfigBranch lenient = root.with(CommitOptions.standard().keepViolations());
+        lenient.upgradeSchema("new key");
+        root.remove(A);
+
+        assertThat(refusal(() -> root.restore(A, "old")))
+                .singleElement()
+                .asString()
+                .contains("--keep-violations");
+        lenient.restore(A, "old");
+
+        assertThat(root.exists(A)).isTrue();
+    }
+
+    @Test
+    void aMergeDoesNotHandTheSecretsToTheKeyOfAnOutsider() {
+        fleets.create().branch("side", "main");
+        String outsider = Keyring.generate(fleets.folder.resolve("outsider")).publicKey();
+        fleets.with(fleets.marked().sealWith(outsider), false)
+                .branch("side")
+                .with(CommitOptions.standard().keepViolations())
+                .upgradeSchema("mine");
+        ConfigRoot holder = fleets.keyHolder();
+        holder.setField(A, "note", "diverges");
+
+        assertThat(refusal(() -> holder.merge("side")))
+                .hasSize(2)
+                .allMatch(line -> line.contains("is not given to the key"));
+
+        fleets.with(fleets.marked().sealWith(outsider), true).upgradeSchema("hand over");
+        assertThat(password(holder.refresh(), A)).contains(Keyring.idOf(outsider));
+    }
+
+    @Test
+    void hooksAndTransactionsGetSealedTextsForPlainValuesFromHistory() {
+        ConfigRoot old = fleets.createUnmarked();
+        old.tag("plain");
+        old.branch("side", "main")
+                .add("/devices", device("c").setPassword(PLAIN).build());
+        ConfigRoot root = fleets.with(fleets.marked(), false);
+        root.upgradeSchema("mark");
+        List<ConfigChange> seen = new ArrayList<>();
+        root.proxy("/").before(ChangeKind.ADD, seen::add);
+        root.proxy(A).before(ChangeKind.UPDATE, seen::add);
+
+        root.merge("side");
+        root.restore(A, "plain");
+        root.transactVoid(edits -> {
+            edits.restore(A, "plain");
+            assertThat(password(edits, A)).startsWith(SealedText.PREFIX);
+        });
+
+        assertThat(seen).hasSize(3).asString().doesNotContain(PLAIN);
+    }
+
+    @Test
+    void markingExcusesOnlyTheViolationsThatTheEarlierRulesHad() {
+        ConfigRoot old = fleets.createUnmarked();
+        old.setField(A, "password", PLAIN.repeat(5));
+        old.branch("ruled", "main");
+        ConfigRoot marking = fleets.with(fleets.marked().rules(), false);
+        fleets.with(Schema.builder(Fleet.getDefaultInstance()).rules(), false)
+                .branch("ruled")
+                .with(CommitOptions.standard().keepViolations())
+                .upgradeSchema("rules");
+
+        assertThat(refusal(() -> marking.upgradeSchema("both")))
+                .singleElement()
+                .asString()
+                .contains("max_len")
+                .doesNotContain(PLAIN);
+        assertThat(refusal(() -> marking.branch("ruled").upgradeSchema("mark"))).isEmpty();
+    }
+
+    @Test
+    void aTransactionConflictsIfTheRulesOrTheMarkOfItsSecretChangeMeanwhile() {
+        ConfigRoot root = fleets.create();
+        for (Schema.Builder next :
+                List.of(fleets.marked().rules(), fleets.marked().secret("fleet.Device.password", false))) {
+            ConfigTransaction begun = fleets.writer().begin();
+            begun.add("/devices", device("c").setPassword(PLAIN.repeat(5)).build());
+            fleets.with(next, false)
+                    .with(CommitOptions.standard().keepViolations())
+                    .upgradeSchema("change");
+
+            assertThat(catchThrowableOfType(MergeConflictException.class, begun::commit))
+                    .hasMessageContaining("/devices/c");
+        }
+        assertThat(root.refresh().exists("/devices/c")).isFalse();
     }
 }

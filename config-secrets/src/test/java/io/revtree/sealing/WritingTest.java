@@ -17,6 +17,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
+import com.google.protobuf.ListValue;
+import com.google.protobuf.Struct;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.Value;
 import io.revtree.ChangeId;
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
@@ -27,14 +31,17 @@ import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.LimitExceededException;
 import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.SecretException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
+import io.revtree.sealing.fleet.Vault;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -282,5 +289,44 @@ class WritingTest {
                     .isInstanceOf(SecretException.class)
                     .hasMessageNotContaining(PLAIN);
         }
+    }
+
+    @Test
+    void anUnknownFieldBelowAMarkIsRefused() {
+        ConfigRoot root = fleets.create();
+        UnknownFieldSet newer = UnknownFieldSet.newBuilder()
+                .addField(
+                        99,
+                        UnknownFieldSet.Field.newBuilder()
+                                .addLengthDelimited(ByteString.copyFromUtf8(PLAIN))
+                                .build())
+                .build();
+
+        assertThatThrownBy(() -> root.setField(
+                        A, "vault", Vault.newBuilder().setUnknownFields(newer).build()))
+                .isInstanceOf(SecretException.class)
+                .hasMessageContaining("unknown field");
+    }
+
+    @Test
+    void theSecretsOfANodeAreBoundedBeforeAnyIsSealed() {
+        ConfigRoot root = fleets.create();
+        Value many = Value.newBuilder()
+                .setListValue(ListValue.newBuilder()
+                        .addAllValues(Collections.nCopies(
+                                50_000, Value.newBuilder().setStringValue("x").build())))
+                .build();
+
+        assertThatThrownBy(() -> root.setField(
+                        A,
+                        "vault.free",
+                        Struct.newBuilder().putFields("k".repeat(1 << 20), many).build()))
+                .isInstanceOf(LimitExceededException.class);
+        assertThatThrownBy(() -> root.update(
+                        A,
+                        device("a")
+                                .addAllCommunities(Collections.nCopies(100_001, "x"))
+                                .build()))
+                .isInstanceOf(LimitExceededException.class);
     }
 }
