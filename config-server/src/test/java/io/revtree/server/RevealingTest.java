@@ -34,7 +34,7 @@ class RevealingTest {
                 builder -> builder.tokens(tokens)
                         .withoutLogin("anybody")
                         .metrics(new ServerMetrics(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT))));
-        network.patch(OLT, "{\"vendor\": \"hunter2\"}");
+        network.patch(OLT, "{\"snmp_community\": \"hunter2\"}");
     }
 
     @AfterEach
@@ -48,8 +48,8 @@ class RevealingTest {
 
     @Test
     void noCacheKeepsARevealedAnswer() {
-        for (String target :
-                List.of(OLT + "?", OLT + "?format=yaml&", OLT + "?field=vendor&", "/v1/tree/devices?limit=1&")) {
+        for (String target : List.of(
+                OLT + "?", OLT + "?format=yaml&", OLT + "?field=snmp_community&", "/v1/tree/devices?limit=1&")) {
             HttpResponse<String> answer = asAdmin(target + "reveal=true");
 
             assertThat(answer.body()).as(target).contains("hunter2");
@@ -74,7 +74,8 @@ class RevealingTest {
         assertThat(network.send(network.to(OLT + "?reveal=true").header("Cookie", cookie))
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(network.patch(OLT, "{\"vendor\": \"hunter2\"}").body()).contains("\"committed\"");
+        assertThat(network.patch(OLT, "{\"snmp_community\": \"hunter2\"}").body())
+                .contains("\"committed\"");
         assertThat(network.get("/v1/caller").body()).contains("\"can_reveal\":false");
         assertThat(asAdmin("/v1/caller").body()).contains("\"can_reveal\":true");
     }
@@ -82,13 +83,16 @@ class RevealingTest {
     @Test
     void eachRevealIsOneLineOfTheLogAndIsCounted() {
         network.send(
-                "POST", "/v1/tree/devices", "application/json", "{\"id\": \"a\\u2028\\\"b\", \"vendor\": \"hunter3\"}");
+                "POST",
+                "/v1/tree/devices",
+                "application/json",
+                "{\"id\": \"a\\u2028\\\"b\", \"snmp_community\": \"hunter3\"}");
         PrintStream before = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true, UTF_8));
         try {
             asAdmin("/v1/tree/devices?limit=1&reveal=true");
-            asAdmin(OLT + "?field=vendor&reveal=true");
+            asAdmin(OLT + "?field=snmp_community&reveal=true");
         } finally {
             System.setErr(before);
         }
@@ -100,7 +104,7 @@ class RevealingTest {
                         .map(line -> line.split(" revealed ", 2)[1]))
                 .containsExactly(
                         "{\"caller\":\"ada\",\"path\":\"/devices/a\\u2028\\\"b\",\"depth\":0" + commit,
-                        "{\"caller\":\"ada\",\"path\":\"/devices/olt-01\",\"field\":\"vendor\"" + commit);
+                        "{\"caller\":\"ada\",\"path\":\"/devices/olt-01\",\"field\":\"snmp_community\"" + commit);
         assertThat(network.get("/metrics").body()).contains("revtree_server_reveals_total 2.0");
     }
 
@@ -108,7 +112,7 @@ class RevealingTest {
     void theChangeIdOfThePagesPreviewHoldsForItsCommit() {
         String edits = "{\"base\": \"" + network.root.refresh().commit().id()
                 + "\", \"edits\": [{\"op\": \"put\", \"path\": \"/devices/olt-01\","
-                + " \"field\": \"vendor\", \"value\": \"hunter3\"}]}";
+                + " \"field\": \"snmp_community\", \"value\": \"hunter3\"}]}";
         HttpResponse<String> preview =
                 network.send("POST", "/v1/commits?dry_run&result=/devices/olt-01", "application/json", edits);
         network.patch("/v1/tree/devices/olt-02", "{\"vlan\": 9}");
@@ -122,7 +126,7 @@ class RevealingTest {
 
     @Test
     void theDescriptionOfAPlaceMarksItsSecrets() {
-        JsonObject place = ServedNetwork.json(network.get("/v1/schema?path=/devices/olt-01&field=vendor"));
+        JsonObject place = ServedNetwork.json(network.get("/v1/schema?path=/devices/olt-01&field=snmp_community"));
 
         assertThat(place.has("secrets")).isTrue();
         assertThat(place.getAsJsonArray("fields").asList().stream()

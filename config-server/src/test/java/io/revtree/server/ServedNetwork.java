@@ -67,11 +67,11 @@ final class ServedNetwork implements AutoCloseable {
                 .build();
     }
 
-    /** Creates a network in which the vendor of a device is a secret, and opens it with a new key in a folder. */
+    /** Creates a network in which the SNMP community of a device is a secret, and opens it with a new key in a folder. */
     static ConfigRoot createWithSecrets(KvStore store, Path folder) {
         Keyring keys = Keyring.generate(folder.resolve("tree.key"));
         Schema schema = Schema.builder(Network.getDefaultInstance())
-                .secret(Device.getDescriptor().getFullName() + ".vendor")
+                .secret(Device.getDescriptor().getFullName() + ".snmp_community")
                 .sealWith(keys.publicKey())
                 .build();
         return ConfigRoot.builder(store, schema).keyring(keys).create(network());
