@@ -16,6 +16,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -177,11 +178,12 @@ record KeyFile(Path path) {
                 : FileChannel.open(file, options);
     }
 
-    /** Keeps the file readable for its service when root adds a key. */
+    /** Keeps the file readable for its service when root adds a key. The owner of the folder can swap in a link. */
     private static void copyOwnership(Path from, Path to) throws IOException {
         if (hasPermissions(from)) {
             PosixFileAttributes original = Files.readAttributes(from, PosixFileAttributes.class);
-            PosixFileAttributeView copy = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+            PosixFileAttributeView copy =
+                    Files.getFileAttributeView(to, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
             if (original.permissions().contains(GROUP_READ)) {
                 copy.setGroup(original.group());
             }

@@ -113,13 +113,24 @@ public final class Keyring {
     }
 
     /**
+     * Returns whether the file has the private key of a public key. It compares the whole key, since an id can be forged.
+     *
+     * @param publicKey the public key
+     * @return true if these keys reveal what it seals
+     */
+    public boolean opens(String publicKey) {
+        SecretCipher.PrivateKey key = find(idOf(publicKey));
+        return key != null && key.publicKey().equals(publicKey);
+    }
+
+    /**
      * Checks that the file has the private key of a public key.
      *
      * @param publicKey the key that seals a tree, as {@code Schema.sealingKey} returns it; null passes
      * @throws SecretException if the file lacks that key
      */
     public void checkOpens(@Nullable String publicKey) {
-        if (publicKey != null && find(idOf(publicKey)) == null) {
+        if (publicKey != null && !opens(publicKey)) {
             throw new SecretException(
                     null,
                     "the key file " + file.path() + " lacks the key " + idOf(publicKey)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Keyring;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,10 +70,11 @@ class SecretOptionsTest {
     }
 
     @Test
-    void secretsNeedAKeyOfWhichThePublicPartIsEnough() {
+    void secretsNeedAKeyOfWhichThePublicPartIsEnough() throws IOException {
         String publicKey = key("lab.key").publicKey();
         String cut = revtree.file("cut.pub", publicKey.substring(0, 40)).toString();
-        String whole = revtree.file("lab.pub", publicKey + "\n").toString();
+        String whole = Files.writeString(revtree.file("lab.pub", ""), publicKey + "\r\n", StandardCharsets.UTF_16)
+                .toString();
 
         init("", "--secret", "User.password").fails(1, "1 secret and no key", "revtree keygen");
         init("", "--seal-with", cut).fails(1, "cut.pub is not a key file, and it is not a public key");

@@ -18,10 +18,14 @@ class MarkedTextTest {
     void aTextIsFoundInEachEncodingWhateverStandsAroundIt() {
         for (String before : List.of("", "a", "ab", "abc")) {
             for (String form : forms(before + TEXT + "z")) {
-                assertThat(new MarkedText(TEXT).isIn(form.getBytes(UTF_8))).as(form).isTrue();
+                assertThat(new MarkedText(TEXT).isIn(form.getBytes(UTF_8)))
+                        .as(form)
+                        .isTrue();
             }
             for (String form : forms(before + "pass???<<<word")) {
-                assertThat(new MarkedText(TEXT).isIn(form.getBytes(UTF_8))).as(form).isFalse();
+                assertThat(new MarkedText(TEXT).isIn(form.getBytes(UTF_8)))
+                        .as(form)
+                        .isFalse();
             }
         }
     }

@@ -103,8 +103,8 @@ public final class Sealing {
 
     /** Returns whether revealed values may get the key of a schema. A merge could bring the key of an outsider. */
     private boolean trusts(TreeSecrets secrets) {
-        String keyId = secrets.keyId();
-        return choosesKey || (keyring != null && keyId != null && keyring.find(keyId) != null);
+        String key = secrets.schema().sealingKey();
+        return choosesKey || (keyring != null && key != null && keyring.opens(key));
     }
 
     /** Returns why a text cannot be sealed again, with the remedy. */

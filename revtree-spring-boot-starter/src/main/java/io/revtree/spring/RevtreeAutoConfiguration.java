@@ -13,8 +13,8 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -116,9 +116,9 @@ public final class RevtreeAutoConfiguration {
         return builder -> keyring.ifAvailable(builder::keyring);
     }
 
-    /** Ends the start if the key file is that of another tree. */
+    /** Ends the start if the key file is that of another tree. Spring creates such a bean also with lazy initialization. */
     @Bean
-    InitializingBean revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
+    SmartInitializingSingleton revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
         return () ->
                 keyring.ifAvailable(keys -> keys.checkOpens(root.head().schema().sealingKey()));
     }

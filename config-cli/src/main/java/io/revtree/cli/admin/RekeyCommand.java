@@ -78,7 +78,8 @@ public final class RekeyCommand extends StoreCommand {
             }
             keyring.checkOpens(retired);
 
-            String next = retired.equals(keyring.publicKey()) ? newKey(keyring) : keyring.publicKey();
+            boolean isReused = !retired.equals(keyring.publicKey());
+            String next = isReused ? keyring.publicKey() : newKey(keyring);
             try (ConfigRoot root = ConfigRoot.builder(
                             store, stored.toBuilder().sealWith(next).build())
                     .branch(branch())
@@ -99,6 +100,10 @@ public final class RekeyCommand extends StoreCommand {
                     out.line(commit);
                     out.flush();
                     note(branch() + " went" + change + Keyring.idOf(next) + "; history keeps the older keys");
+                    if (isReused) {
+                        note(
+                                "no key was added, since the file had a newer one; if the file has leaked, run rekey again");
+                    }
                     SecretNotes.afterResealing(root, branch(), this::note);
                 }
             }

@@ -3,9 +3,10 @@ package io.revtree.cli.admin;
 import io.revtree.Keyring;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Text;
+import io.revtree.cli.terminal.TextInput;
 import io.revtree.spi.SecretCipher;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 record SealWithFile(String publicKey, @Nullable Keyring keyring) {
 
-    /** A public key with white space around it is shorter, and any key file is longer. */
-    private static final int PUBLIC_BYTES_MAX = 128;
+    /** A public key with white space around it is shorter, also in UTF-16, and any key file is longer. */
+    private static final int PUBLIC_BYTES_MAX = 200;
 
     /** Reads a file. No fault quotes its content. */
     static SealWithFile read(Path file) {
         try {
             if (Files.isRegularFile(file) && Files.size(file) <= PUBLIC_BYTES_MAX) {
-                String publicKey = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII).strip();
+                String publicKey = TextInput.read(file.toString(), InputStream.nullInputStream())
+                        .strip();
                 check(publicKey, "--seal-with " + file + " is not a key file, and ");
                 return new SealWithFile(publicKey, null);
             }
