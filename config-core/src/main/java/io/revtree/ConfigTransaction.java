@@ -19,7 +19,7 @@ import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretMerge;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
-import io.revtree.walk.NodePlace;
+import io.revtree.write.TransactionConditions;
 import io.revtree.write.TransactionMoves;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     private final boolean joined;
 
     private @Nullable Base base;
-    private final List<ExpectedContent> expected = new ArrayList<>();
+    private final TransactionConditions conditions;
 
     /** True if this transaction began on a state that lacks required content, so it cannot be committed. */
     private boolean lacksContent;
@@ -108,18 +108,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
     }
 
-    /** Content that a place must have in the state that is edited, and until the transaction is committed. */
-    private record ExpectedContent(ConfigPath path, int depth, RevisionId content) {
-
-        boolean isIn(Tree tree) {
-            try {
-                return tree.contentId(path, depth).equals(content.blob());
-            } catch (NodeNotFoundException e) {
-                return false;
-            }
-        }
-    }
-
     /** Creates a transaction whose paths are relative to {@code place}. */
     ConfigTransaction(Repository repository, Branch branch, Base base, ConfigPath place, CommitOptions options) {
         this(
@@ -171,6 +159,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                         base.tree())
                 : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
         this.joined = outer != null;
+        this.conditions = new TransactionConditions(repository, worktree, sealing);
         this.moves = new TransactionMoves(repository, branch);
         this.author = repository.settings().author();
     }
@@ -328,18 +317,14 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      */
     public ConfigTransaction require(String path, int depth, RevisionId content) {
         ConfigPath at = tree().spelled(absolute(path));
-        ExpectedContent wanted = new ExpectedContent(at, depth, content);
+        var wanted = new TransactionConditions.Content(at, depth, content.blob());
         if (!joined) {
-            expected.add(wanted);
+            conditions.require(wanted);
             lacksContent |= reading(() -> !wanted.isIn(base().tree()));
             return this;
         }
         // The commit that this joins knows only places that must not change from now on.
-        Tree now = tree().seal();
-        if (!wanted.isIn(now)) {
-            Message held = message(now, at);
-            throw new MergeConflictException(List.of(new Conflict(at.toString(), "", null, held, held)));
-        }
+        conditions.requireNow(wanted, base().commit(), tree().seal());
         return require(path);
     }
 
@@ -572,42 +557,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         throw new MergeConflictException(ThreeWayMerge.inPathOrder(conflicts, made));
     }
 
-    /**
-     * Returns conflicts for the places that the user requires, and for those that hooks based a decision on, if they
-     * changed since the transaction began. A secret that was sealed under other marks or rules conflicts too.
-     */
     private List<Conflict> changedConditions(Tree now, CommitObject newest, Base began, Tree made) {
-        List<Conflict> changedConditions = new ArrayList<>();
-        NodePlace sealed = newest.schema().equals(began.commit().schema()) ? null : sealing.somePlace();
-        if (sealed != null
-                && !repository
-                        .secrets()
-                        .sealsAlike(
-                                repository.schemas().next(began.commit().schema()),
-                                repository.schemas().next(newest.schema()))) {
-            changedConditions.add(new Conflict(sealed.toString(), "", null, null, null));
-        }
-        for (ExpectedContent wanted : expected) {
-            // Edits of other content would be merged as if they had been made on the wanted one.
-            if (!wanted.isIn(began.tree()) || !wanted.isIn(now)) {
-                Message before = message(began.tree(), wanted.path);
-                changedConditions.add(
-                        new Conflict(wanted.path.toString(), "", before, message(now, wanted.path), before));
-            }
-        }
-        for (ConfigPath path : worktree.required()) {
-            if (!now.isSameAt(path, began.tree())) {
-                Message before = message(began.tree(), path);
-                changedConditions.add(new Conflict(path.toString(), "", before, message(now, path), before));
-            }
-        }
-        for (ConfigPath path : worktree.decided()) {
-            if (!now.isOwnSameAt(path, began.tree())) {
-                changedConditions.add(new Conflict(
-                        path.toString(), "", message(began.tree(), path), message(now, path), message(made, path)));
-            }
-        }
-        return changedConditions;
+        return conditions.conflicts(began.commit(), began.tree(), newest, now, made);
     }
 
     /** Returns whether this began on a state without content that it requires, so that its edits do not count. */
@@ -617,14 +568,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** Returns whether a tree has all content that this transaction requires. */
     boolean isContentIn(Tree tree) {
-        return expected.stream().allMatch(wanted -> wanted.isIn(tree));
-    }
-
-    private @Nullable Message message(Tree tree, ConfigPath path) {
-        return repository
-                .secrets()
-                .nodeWithoutPlain(
-                        repository.schemas().next(branch.head().commit().schema()), tree, path);
+        return conditions.isContentIn(tree);
     }
 
     /**
