@@ -300,14 +300,15 @@ public final class Schema {
         builder.merges.putAll(declarations.merges());
         builder.options = declarations.options();
         builder.marksSensitive = declarations.marksSensitive();
+        builder.replacesKey = declarations.replacesKey();
         return builder;
     }
 
     /**
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
-     * Deep merges, merge keys, references, unique fields, secrets, the key and the switch of rules change only where the other version
-     * states them. Rules on values are shown as they are written.
+     * Deep merges, merge keys, references, unique fields, secrets and the switch of rules change only where the other version
+     * states them, and a key only by {@link Builder#sealWith}. Rules on values are shown as they are written.
      *
      * @param newer the other version
      * @return the lines; empty if nothing changes
@@ -375,6 +376,7 @@ public final class Schema {
         private final Map<String, MergePolicy> merges = new HashMap<>();
         private OwnerOptions options = OwnerOptions.NONE;
         private boolean marksSensitive;
+        private boolean replacesKey;
         private FileDescriptorSet further = FileDescriptorSet.getDefaultInstance();
 
         private Builder(Message prototype) {
@@ -585,7 +587,21 @@ public final class Schema {
          * @return this builder
          */
         public Builder sealWith(String publicKey) {
+            defaultSealingKey(publicKey);
+            replacesKey = true;
+            return this;
+        }
+
+        /**
+         * Sets the key for a tree that has none, as the annotation {@code sealing_key} does. Unlike with {@link #sealWith},
+         * an upgrade of the schema keeps the key of the tree, which may be newer.
+         *
+         * @param publicKey the public key of a keyring
+         * @return this builder
+         */
+        public Builder defaultSealingKey(String publicKey) {
             options = options.withSealingKey(prototype.getDescriptorForType().getFullName(), publicKey);
+            replacesKey = false;
             return this;
         }
 
@@ -609,7 +625,10 @@ public final class Schema {
          * @throws InvalidSchemaException if it has faults, with a list of all
          */
         public Schema build() {
-            return Schema.of(prototype, new Declarations(children, roles, merges, options, marksSensitive), further);
+            return Schema.of(
+                    prototype,
+                    new Declarations(children, roles, merges, options, marksSensitive, replacesKey),
+                    further);
         }
     }
 }

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Keyring;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets and their key, as {@code init} and {@code schema} declare, change and print them. */
@@ -145,5 +150,30 @@ class SecretOptionsTest {
                         .out())
                 .doesNotContain("sealing_key");
         assertThat(revtree.run("export").out()).contains("revtree:sealed:" + Keyring.idOf(newest.publicKey()));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aRekeyingWhileSchemaReadsItsFilesIsNotUndone() throws Exception {
+        Keyring key = key("lab.key");
+        init("", "--secret", "User.password", "--seal-with", file(key)).commit();
+        Path set = folder.resolve("lab.desc");
+        revtree.run("schema", "--descriptor-set", set.toString()).succeeds();
+        Path pipe = folder.resolve("pipe.desc");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+
+        var upgrade = CompletableFuture.supplyAsync(
+                () -> new CommandLineRun(folder).run("schema", "--schema", pipe.toString()));
+        // The pipe opens when the command has read the stored schema.
+        try (OutputStream files = Files.newOutputStream(pipe)) {
+            assertThat(revtree.run("rekey", "--key-file", file(key)).code()).isZero();
+            Files.copy(set, files);
+        }
+
+        assertThat(upgrade.get().code()).isZero();
+        assertThat(revtree.run("schema").out())
+                .contains(Keyring.read(key.file()).publicKey());
     }
 }

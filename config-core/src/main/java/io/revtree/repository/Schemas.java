@@ -131,9 +131,10 @@ public final class Schemas {
             throw new SchemaMismatchException(
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
+        SecretComparison.checkExtensions(program, theirs);
         if (!program.replaces(theirs)) {
             TreeSchema known = withAnyTypesOf(theirs, program);
-            TreeSchema kept = withSecretHoldersOf(known, program);
+            TreeSchema kept = withSecretHoldersOf(known, program, theirs.hasSecrets());
             List<String> unsealable = SecretComparison.unsealable(program, kept);
             if (unsealable.isEmpty()) {
                 if (kept != known) {

@@ -24,7 +24,8 @@ public final class CombinedSchemas {
 
     /**
      * Returns the schema that an explicit change stores. It keeps the older one's types for an Any, and Revtree's options
-     * that the newer one does not state. The rules on values are those of the newer one, unless it knows nothing of rules.
+     * that the newer one does not state, and its key unless code replaces it. The rules on values are those of the newer
+     * one, unless it knows nothing of rules.
      */
     public static TreeSchema upgraded(TreeSchema older, TreeSchema newer) {
         boolean keepsRules = older.hasRules()
@@ -32,10 +33,14 @@ public final class CombinedSchemas {
                 && !newer.types.rules().isPresent();
         TreeSchema all = withAnyTypesOf(newer, older);
         TreeSchema ruled = keepsRules ? withRuledTypesOf(all, older) : all;
-        TreeSchema both =
-                older.hasSecrets() && newer.extendsOrEquals(older) ? withSecretHoldersOf(ruled, older) : ruled;
+        TreeSchema both = (older.hasSecrets() || newer.hasSecrets()) && newer.extendsOrEquals(older)
+                ? withSecretHoldersOf(ruled, older, true)
+                : ruled;
+        OwnerOptions stated = older.sealingKey() == null || newer.replacesKey
+                ? both.options
+                : both.options.without(both.options.only(OwnerOption.SEALING_KEY));
         return withRuleDeclarationsOf(
-                with(both, optionsFor(older, both, keepsRules).overlaidBy(both.options)), older);
+                with(both, optionsFor(older, both, keepsRules).overlaidBy(stated)), older);
     }
 
     /**
@@ -48,7 +53,7 @@ public final class CombinedSchemas {
         if (stored == schema) {
             return schema;
         }
-        TreeSchema both = withSecretHoldersOf(withRuledTypesOf(schema, stored), stored);
+        TreeSchema both = withSecretHoldersOf(withRuledTypesOf(schema, stored), stored, stored.hasSecrets());
         refuseLoss(rulesLost(stored, both));
         OwnerOptions options = optionsNewTo(both, List.of(stored), stored.hasRules())
                 .overlaidBy(optionsFor(stored, both, stored.hasRules()));
@@ -69,7 +74,8 @@ public final class CombinedSchemas {
         boolean mergesRules =
                 ours.hasRules() || theirs.hasRules() || bases.stream().anyMatch(TreeSchema::hasRules);
         TreeSchema ruled = withRuledTypesOf(withRuledTypesOf(schema, ours), theirs);
-        TreeSchema all = withSecretHoldersOf(withSecretHoldersOf(ruled, ours), theirs);
+        boolean keepsNames = ours.hasSecrets() || theirs.hasSecrets();
+        TreeSchema all = withSecretHoldersOf(withSecretHoldersOf(ruled, ours, keepsNames), theirs, keepsNames);
         List<String> lost = new ArrayList<>(rulesLost(ours, all));
         lost.addAll(rulesLost(theirs, all));
         bases.forEach(base -> lost.removeAll(Set.copyOf(rulesLost(base, all))));
@@ -94,10 +100,18 @@ public final class CombinedSchemas {
         return both == schema ? schema : withRuleDeclarationsOf(both, other);
     }
 
-    /** Returns a schema with the fields and messages of another one that can hold secrets, as far as they fit it. */
-    public static TreeSchema withSecretHoldersOf(TreeSchema schema, TreeSchema other) {
-        List<GenericDescriptor> lacked = SecretComparison.holdersLacked(other, schema);
-        return lacked.isEmpty() ? schema : withRuleDeclarationsOf(completed(schema, other, lacked), other);
+    /**
+     * Returns a schema with the fields and messages of another one that can hold secrets, as far as they fit it.
+     *
+     * @param keepsNames whether it also gains, with the marks of both, those that it has under other names and that an Any can hold
+     */
+    public static TreeSchema withSecretHoldersOf(TreeSchema schema, TreeSchema other, boolean keepsNames) {
+        List<GenericDescriptor> lacked = SecretComparison.holdersLacked(other, schema, keepsNames);
+        if (lacked.isEmpty()) {
+            return schema;
+        }
+        boolean addsNames = keepsNames && (schema.types.canHoldAny() || other.types.canHoldAny());
+        return withRuleDeclarationsOf(completed(schema, other, lacked, addsNames), other);
     }
 
     /** Returns the set options of a schema in the names of another version, with or without the rules on values. */
@@ -163,23 +177,34 @@ public final class CombinedSchemas {
         return completed(
                 schema,
                 other,
-                Stream.concat(other.options.places(other.types), holders).toList());
+                Stream.concat(other.options.places(other.types), holders).toList(),
+                false);
     }
 
     /** Returns a schema with the newer versions of its types that another one has, and with some declarations of that. */
-    private static TreeSchema completed(TreeSchema schema, TreeSchema other, List<GenericDescriptor> wanted) {
+    private static TreeSchema completed(
+            TreeSchema schema, TreeSchema other, List<GenericDescriptor> wanted, boolean addsNames) {
         FileDescriptorSet files = schema.files();
-        FileDescriptorSet all = CompletedTypes.add(files, schema.types, other.files(), other.types, wanted);
+        FileDescriptorSet all = CompletedTypes.add(files, schema.types, other.files(), other.types, wanted, addsNames);
         if (all.equals(files)) {
             return schema;
         }
+        OwnerOptions marks = addsNames
+                ? schema.options
+                        .only(OwnerOption.SECRET)
+                        .carried(schema.types, other.types)
+                        .absentFrom(schema.types)
+                : OwnerOptions.NONE;
         try {
             return TreeSchema.compile(
                     DynamicMessage.getDefaultInstance(
                             TreeSchema.find(all, schema.root().fullName())),
                     Declarations.NONE,
                     all,
-                    (annotated, both) -> annotated.overlaidBy(schema.options).fitting(both));
+                    (annotated, both) -> annotated
+                            .overlaidBy(marks)
+                            .overlaidBy(schema.options)
+                            .fitting(both));
         } catch (InvalidSchemaException e) {
             return schema; // The files do not fit together. The caller refuses if that costs a rule or a secret.
         }

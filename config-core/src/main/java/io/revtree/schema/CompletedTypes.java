@@ -5,6 +5,7 @@ import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import java.util.HashSet;
@@ -26,9 +27,11 @@ final class CompletedTypes {
     private final SchemaTypes storedTypes;
     private final UnaryOperator<@Nullable GenericDescriptor> counterparts;
 
-    private CompletedTypes(SchemaTypes types, SchemaTypes storedTypes) {
+    private CompletedTypes(SchemaTypes types, SchemaTypes storedTypes, boolean keepsNames) {
+        UnaryOperator<@Nullable GenericDescriptor> same = storedTypes.counterpartsIn(types);
         this.storedTypes = storedTypes;
-        this.counterparts = storedTypes.counterpartsIn(types);
+        this.counterparts = place ->
+                keepsNames && place instanceof Descriptor type && types.lacksNameOf(type) ? null : same.apply(place);
     }
 
     /**
@@ -36,14 +39,16 @@ final class CompletedTypes {
      * that they lack is added if it has a wanted declaration, or if an addition needs it.
      *
      * @param wanted declarations of the stored types
+     * @param keepsNames whether a message that the files have under another name counts as lacked
      */
     static FileDescriptorSet add(
             FileDescriptorSet files,
             SchemaTypes types,
             FileDescriptorSet stored,
             SchemaTypes storedTypes,
-            List<GenericDescriptor> wanted) {
-        CompletedTypes completion = new CompletedTypes(types, storedTypes);
+            List<GenericDescriptor> wanted,
+            boolean keepsNames) {
+        CompletedTypes completion = new CompletedTypes(types, storedTypes, keepsNames);
         Map<String, FileDescriptorProto> all = SchemaFiles.byName(files);
         Set<String> needed = wanted.stream()
                 .filter(place -> !(place instanceof FieldDescriptor field && field.isExtension()))

@@ -23,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param merges merge policy by the full name of the message type
  * @param options the options of the tree's owner
  * @param marksSensitive whether the {@link SensitiveFields} are secrets
+ * @param replacesKey whether the sealing key of the options also holds for a tree that has another one
  */
 public record Declarations(
         Map<String, List<String>> children,
         Map<String, FieldRole> roles,
         Map<String, MergePolicy> merges,
         OwnerOptions options,
-        boolean marksSensitive) {
+        boolean marksSensitive,
+        boolean replacesKey) {
 
     /** No declarations: the annotations alone count. */
     public static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
@@ -44,7 +46,7 @@ public record Declarations(
     /** Creates declarations without options of the owner. */
     public Declarations(
             Map<String, List<String>> children, Map<String, FieldRole> roles, Map<String, MergePolicy> merges) {
-        this(children, roles, merges, OwnerOptions.NONE, false);
+        this(children, roles, merges, OwnerOptions.NONE, false, false);
     }
 
     /** Returns the owner's options of a schema whose files state some. */

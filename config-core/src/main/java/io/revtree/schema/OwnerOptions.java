@@ -328,6 +328,11 @@ public final class OwnerOptions {
         return filter((place, value) -> counterparts.apply(place.in(own)) == null);
     }
 
+    /** Returns the options at the places whose names some types lack. */
+    OwnerOptions absentFrom(SchemaTypes types) {
+        return filter((place, value) -> place.in(types) == null);
+    }
+
     /** Returns these options without those at the places of others. */
     OwnerOptions without(OwnerOptions others) {
         return filter((place, value) -> !others.values.containsKey(place));

@@ -177,6 +177,16 @@ record SchemaTypes(
         return found;
     }
 
+    /** Returns whether the root can hold an Any, at any depth. */
+    boolean canHoldAny() {
+        return reaching(Set.of()).contains(root.getFullName());
+    }
+
+    /** Returns whether an Any could name a message of another version, and no message here has that name. */
+    boolean lacksNameOf(Descriptor type) {
+        return !type.getOptions().getMapEntry() && !byName.containsKey(type.getFullName());
+    }
+
     static boolean isMessage(FieldDescriptor field) {
         return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
     }

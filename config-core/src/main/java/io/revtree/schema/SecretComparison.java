@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Comparisons of the secrets of two versions of a schema. They cost nothing unless one of the two has secrets. */
 public final class SecretComparison {
@@ -48,29 +49,31 @@ public final class SecretComparison {
     /**
      * Returns the fields and messages of a schema that can hold secrets, by the marks of either version, and that the
      * other version lacks. A tree with that version would store their values as unknown bytes, which nobody seals.
+     *
+     * @param keepsNames whether a renamed message is lacked too, if the tree can hold an Any, which finds its type by name
      */
-    static List<GenericDescriptor> holdersLacked(TreeSchema schema, TreeSchema version) {
+    static List<GenericDescriptor> holdersLacked(TreeSchema schema, TreeSchema version, boolean keepsNames) {
         if (schema == version || !(schema.hasSecrets() || version.hasSecrets())) {
             return List.of();
         }
         SchemaTypes types = schema.types;
-        List<FieldDescriptor> marks = version.options
-                .only(OwnerOption.SECRET)
-                .carried(version.types, types)
-                .overlaidBy(schema.options.only(OwnerOption.SECRET).set())
-                .places(types)
-                .map(FieldDescriptor.class::cast)
-                .toList();
-        Set<String> holders = types.reaching(marks.stream()
-                .map(field -> field.getContainingType().getFullName())
-                .collect(Collectors.toSet()));
+        List<FieldDescriptor> marks = marks(schema, version);
+        Set<String> holders = holders(types, marks);
+        boolean needsNames = keepsNames && (types.canHoldAny() || version.types.canHoldAny());
         Predicate<FieldDescriptor> isSealed = sealedBy(marks);
+        boolean coversAll = coversAll(marks);
         Map<String, Set<Descriptor>> successors = types.successorsIn(version.types);
         List<GenericDescriptor> lacked = new ArrayList<>();
         types.byName().forEach((name, type) -> {
             Set<Descriptor> versions = successors.get(name);
             if (SecretMarks.isProtobufsOwn(type) || type.getOptions().getMapEntry()) {
                 return;
+            }
+            if (versions != null
+                    && needsNames
+                    && version.types.lacksNameOf(type)
+                    && (coversAll || holders.contains(name))) {
+                lacked.add(type);
             }
             if (versions != null) {
                 type.getFields().stream()
@@ -88,26 +91,61 @@ public final class SecretComparison {
         return lacked;
     }
 
+    /** Returns the fields of a schema that it marks, or that another version marks. */
+    private static List<FieldDescriptor> marks(TreeSchema schema, TreeSchema version) {
+        return version.options
+                .only(OwnerOption.SECRET)
+                .carried(version.types, schema.types)
+                .overlaidBy(schema.options.only(OwnerOption.SECRET).set())
+                .places(schema.types)
+                .map(FieldDescriptor.class::cast)
+                .toList();
+    }
+
+    private static Set<String> holders(SchemaTypes types, List<FieldDescriptor> marks) {
+        return types.reaching(marks.stream()
+                .map(field -> field.getContainingType().getFullName())
+                .collect(Collectors.toSet()));
+    }
+
+    /** Returns a line for each extension of a schema that can hold secrets, by the marks of either version. */
+    static List<String> holdingExtensions(TreeSchema schema, TreeSchema version) {
+        return schema.hasSecrets() || version.hasSecrets()
+                ? SecretMarks.holdingExtensions(schema.files(), holders(schema.types, marks(schema, version)))
+                : List.of();
+    }
+
+    /** Throws {@link SchemaMismatchException} if a program could write secrets of a tree into an extension. */
+    public static void checkExtensions(TreeSchema program, TreeSchema stored) {
+        refuse(holdingExtensions(program, stored));
+    }
+
+    private static boolean coversAll(List<FieldDescriptor> marks) {
+        return Stream.concat(marks.stream(), SecretMarks.below(marks).stream()).anyMatch(SecretMarks::isAny);
+    }
+
     /** Returns the test for the fields that are marked or can stand below a mark. Below an Any, every type can. */
     private static Predicate<FieldDescriptor> sealedBy(List<FieldDescriptor> marks) {
         Set<FieldDescriptor> covered = new HashSet<>(marks);
         covered.addAll(SecretMarks.below(marks));
-        boolean coversAll = covered.stream().anyMatch(SecretMarks::isAny);
+        boolean coversAll = coversAll(marks);
         return field ->
                 (coversAll || covered.contains(field)) && (SecretMarks.isText(field) || SchemaTypes.isMessage(field));
     }
 
     /** Returns the names of the fields and messages of a program that can hold secrets, and that a tree's schema lacks. */
     public static List<String> unsealable(TreeSchema program, TreeSchema stored) {
-        return holdersLacked(program, stored).stream()
-                .map(GenericDescriptor::getFullName)
-                .toList();
+        return names(holdersLacked(program, stored, stored.hasSecrets()));
+    }
+
+    private static List<String> names(List<GenericDescriptor> places) {
+        return places.stream().map(GenericDescriptor::getFullName).toList();
     }
 
     /**
      * Checks a schema that was made of stored ones and others.
      *
-     * @throws SchemaMismatchException if it has no place for a stored mark, or a mark contradicts its other options
+     * @throws SchemaMismatchException if it has no place for a stored mark or for what can hold secrets, or a mark contradicts its other options
      */
     static void checkMadeOf(TreeSchema made, TreeSchema... stored) {
         for (TreeSchema each : stored) {
@@ -118,7 +156,20 @@ public final class SecretComparison {
                         + " with revtree schema --no-secret");
             }
         }
-        List<String> problems = SecretMarks.problems(made.types, made.options);
+        boolean keepsNames = Stream.of(stored).anyMatch(TreeSchema::hasSecrets);
+        for (TreeSchema each : stored) {
+            List<String> lost = names(holdersLacked(each, made, keepsNames));
+            // Without an Any, only the types below the root have values, and these never lose a field.
+            if (!lost.isEmpty() && made.types.canHoldAny()) {
+                throw new SchemaMismatchException("the tree would lose " + SchemaProblems.firstOf(lost)
+                        + ", which can hold secrets in an Any; keep each such field and message in the newer schema");
+            }
+        }
+        refuse(SecretMarks.problems(made.types, made.options));
+        refuse(holdingExtensions(made, made));
+    }
+
+    private static void refuse(List<String> problems) {
         if (!problems.isEmpty()) {
             throw new SchemaMismatchException(
                     "the secrets do not fit the tree's schema: " + String.join("; ", problems));

@@ -1,5 +1,6 @@
 package io.revtree.schema;
 
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -69,13 +70,39 @@ final class SecretMarks {
 
     /** Returns a line with place and remedy for each extension with the annotation, which would have no effect. */
     static List<String> markedExtensions(FileDescriptorSet files) {
-        return Stream.concat(
-                        files.getFileList().stream().flatMap(file -> file.getExtensionList().stream()),
-                        SchemaFiles.messages(files).values().stream().flatMap(type -> type.getExtensionList().stream()))
+        return extensions(files)
                 .filter(extension -> Annotations.isSet(extension, OwnerOption.SECRET.number))
                 .map(extension -> "%s of %s: an extension cannot be a secret; make it a field of the message"
-                        .formatted(extension.getName(), extension.getExtendee().replaceFirst("^\\.", "")))
+                        .formatted(extension.getName(), fullName(extension.getExtendee())))
                 .toList();
+    }
+
+    /**
+     * Returns a line with place and remedy for each extension whose secrets would be stored as unknown bytes.
+     *
+     * @param holders the full names of the messages that can hold secrets
+     */
+    static List<String> holdingExtensions(FileDescriptorSet files, Set<String> holders) {
+        return extensions(files)
+                .filter(extension -> !fullName(extension.getExtendee()).startsWith("google.protobuf."))
+                .filter(extension -> holders.contains(fullName(extension.getTypeName())))
+                .map(extension ->
+                        "%s of %s: an extension cannot hold secrets, and a %s can; make it a field of the message"
+                                .formatted(
+                                        extension.getName(),
+                                        fullName(extension.getExtendee()),
+                                        fullName(extension.getTypeName())))
+                .toList();
+    }
+
+    private static Stream<FieldDescriptorProto> extensions(FileDescriptorSet files) {
+        return Stream.concat(
+                files.getFileList().stream().flatMap(file -> file.getExtensionList().stream()),
+                SchemaFiles.messages(files).values().stream().flatMap(type -> type.getExtensionList().stream()));
+    }
+
+    private static String fullName(String typeName) {
+        return typeName.replaceFirst("^\\.", "");
     }
 
     /** Returns why no field of this type can be a secret, with the remedy; null if it can. */

@@ -43,6 +43,10 @@ public final class TreeSchema {
     private final byte[] storedBody;
     final SchemaTypes types;
     final OwnerOptions options;
+
+    /** Whether an upgrade gives the sealing key also to a tree that has another one. */
+    final boolean replacesKey;
+
     private final boolean isDeepMerge;
     private final boolean hasRules;
     private final SortedSet<String> secretFields;
@@ -54,12 +58,18 @@ public final class TreeSchema {
 
     /** Creates a schema from files whose annotations are the options that are set. */
     private TreeSchema(
-            NodeType root, FileDescriptorSet imported, AnyTypes anyTypes, SchemaTypes types, OwnerOptions options) {
+            NodeType root,
+            FileDescriptorSet imported,
+            AnyTypes anyTypes,
+            SchemaTypes types,
+            OwnerOptions options,
+            boolean replacesKey) {
         this.root = root;
         this.imported = imported;
         this.anyTypes = anyTypes;
         this.types = types;
         this.options = options;
+        this.replacesKey = replacesKey;
         this.isDeepMerge = !options.of(OwnerOption.DEEP_MERGE).isEmpty();
         this.hasRules = options.has(OwnerOption.RULES);
         this.secretFields = Collections.unmodifiableSortedSet(
@@ -101,10 +111,10 @@ public final class TreeSchema {
         OwnerOptions annotated = OwnerAnnotations.read(imported, anyTypes.files());
         OwnerOptions wanted = options.apply(annotated, types).normal(types);
         if (!wanted.has(OwnerOption.RULES) && wanted.set().equals(annotated)) {
-            return new TreeSchema(root, imported, anyTypes, types, wanted);
+            return new TreeSchema(root, imported, anyTypes, types, wanted, false);
         }
         AnyTypes further = new AnyTypes(OwnerAnnotations.write(anyTypes.files(), wanted), anyTypes.byName());
-        return new TreeSchema(root, OwnerAnnotations.write(imported, wanted), further, types, wanted);
+        return new TreeSchema(root, OwnerAnnotations.write(imported, wanted), further, types, wanted, false);
     }
 
     static byte[] canonical(FileDescriptorSet files) {
@@ -134,7 +144,10 @@ public final class TreeSchema {
         TreeSchema schema = compile(prototype, declarations, further, declarations::over);
         SchemaProblems.refuse(SecretMarks.problems(schema.types, schema.options));
         SchemaProblems.refuse(SecretMarks.markedExtensions(schema.files()));
-        return schema;
+        SchemaProblems.refuse(SecretComparison.holdingExtensions(schema, schema));
+        return declarations.replacesKey()
+                ? new TreeSchema(schema.root, schema.imported, schema.anyTypes, schema.types, schema.options, true)
+                : schema;
     }
 
     /** @param options makes the options of the schema from those that the files state */

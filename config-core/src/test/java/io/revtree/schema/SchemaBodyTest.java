@@ -34,7 +34,7 @@ class SchemaBodyTest {
     SchemaBodyTest() throws TextFormat.ParseException {}
 
     private static Declarations declaring(OwnerOptions options) {
-        return new Declarations(Map.of(), Map.of(), Map.of(), options, false);
+        return new Declarations(Map.of(), Map.of(), Map.of(), options, false, false);
     }
 
     private static TreeSchema stored(FileDescriptorSet files, String... required) {

@@ -52,7 +52,8 @@ class ReshapedTypesTest {
         FileDescriptorSet.Builder set = FileDescriptorSet.newBuilder();
         List.of(files).forEach(set::addFile);
         return TreeSchema.compile(
-                TreeSchema.find(set.build(), "t.Root"), new Declarations(Map.of(), Map.of(), Map.of(), options, false));
+                TreeSchema.find(set.build(), "t.Root"),
+                new Declarations(Map.of(), Map.of(), Map.of(), options, false, false));
     }
 
     private static TreeSchema ruled(FileDescriptorProto.Builder... files) {

@@ -84,11 +84,13 @@ public final class RevtreeAutoConfiguration {
     private static Schema schema(Message root, @Nullable String publicKey, @Nullable Keyring keyring) {
         Schema schema = Schema.of(root);
         if (publicKey != null && !publicKey.isBlank()) {
-            return schema.toBuilder().sealWith(checked(publicKey.strip())).build();
+            return schema.toBuilder()
+                    .defaultSealingKey(checked(publicKey.strip()))
+                    .build();
         }
         return keyring == null || schema.secretFields().isEmpty()
                 ? schema
-                : schema.toBuilder().sealWith(keyring.publicKey()).build();
+                : schema.toBuilder().defaultSealingKey(keyring.publicKey()).build();
     }
 
     private static String checked(String publicKey) {

@@ -99,6 +99,21 @@ class SecretsTest {
         });
     }
 
+    @Test
+    void anUpgradeOfTheSchemaDoesNotBringARetiredKeyBack() {
+        String retired = keyring.publicKey();
+        String current = keyring.withNewKey().publicKey();
+
+        withKeyFile()
+                .withPropertyValues("revtree.public-key=" + retired)
+                .withBean(KvStore.class, () -> treeSealedWith(current))
+                .run(context -> {
+                    ConfigRoot root = context.getBean(ConfigRoot.class);
+                    root.upgradeSchema("upgrade");
+                    assertThat(root.head().schema().sealingKey()).isEqualTo(current);
+                });
+    }
+
     @Configuration(proxyBeanMethods = false)
     static class OwnRoot {
 

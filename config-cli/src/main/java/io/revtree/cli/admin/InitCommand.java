@@ -114,7 +114,7 @@ public final class InitCommand extends StoreCommand {
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
-        secrets.addTo(builder, null);
+        secrets.addTo(builder);
         Schema schema = builder.build();
         declared.forEach(child -> child.checkEffect(schema));
         secrets.checkKeyOf(schema);

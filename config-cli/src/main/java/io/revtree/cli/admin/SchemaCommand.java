@@ -268,7 +268,7 @@ public final class SchemaCommand extends ServiceCommand {
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
-        secrets.addTo(builder, stored.sealingKey());
+        secrets.addTo(builder);
         Schema newer = builder.childrenOf(stored).build();
         Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));

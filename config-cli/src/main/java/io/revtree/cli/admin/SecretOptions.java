@@ -58,20 +58,15 @@ final class SecretOptions {
         key = sealWith == null ? null : SealWithFile.read(sealWith);
     }
 
-    /**
-     * Declares what the options say.
-     *
-     * @param storedKey the key of the tree; it overrides that of the files, which may have been printed before a rekeying
-     */
-    void addTo(Schema.Builder schema, @Nullable String storedKey) {
+    /** Declares what the options say. */
+    void addTo(Schema.Builder schema) {
         if (secret.contains(MARKED)) {
             schema.markedSecrets();
         }
         secret.stream().filter(field -> !field.equals(MARKED)).forEach(schema::secret);
         notSecret.forEach(field -> schema.secret(field, false));
-        String publicKey = key != null ? key.publicKey() : storedKey;
-        if (publicKey != null) {
-            schema.sealWith(publicKey);
+        if (key != null) {
+            schema.sealWith(key.publicKey());
         }
     }
 
