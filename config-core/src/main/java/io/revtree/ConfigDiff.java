@@ -1,6 +1,7 @@
 package io.revtree;
 
 import io.revtree.schema.NodeType;
+import io.revtree.store.BlobId;
 import io.revtree.tree.DiffScope;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
@@ -13,9 +14,11 @@ import io.revtree.watch.PatternTrie;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The differences between two states of a tree. They are computed when a method is called, at a cost that follows the
@@ -28,10 +31,14 @@ public final class ConfigDiff {
     private final Tree from;
     private final Tree to;
 
-    /** Two trees that may be compared later. */
-    record Sides(Tree from, Tree to) {}
+    /** The full names of the secret fields in the newer state. Only {@link #toString} asks. */
+    private final Supplier<Set<String>> secretFields;
 
-    ConfigDiff(Tree from, Tree to) {
+    /** Two trees that may be compared later, and the schema of the second. */
+    record Sides(Tree from, Tree to, BlobId schema) {}
+
+    ConfigDiff(Tree from, Tree to, Supplier<Set<String>> secretFields) {
+        this.secretFields = secretFields;
         TreeContext common = TreeDiff.commonContext(from, to);
         this.from = from.in(common);
         this.to = to.in(common);
@@ -177,9 +184,13 @@ public final class ConfigDiff {
         StringJoiner lines = new StringJoiner("\n");
         try {
             NodeType root = to.context().rootType();
-            ValueTypes types = new ValueTypes(root, list -> null);
+            Set<String> secrets = secretFields.get();
+            ValueTypes types = new ValueTypes(root, list -> null, secrets);
             ChangeLines printer = new ChangeLines(
-                    root.codec(), change -> LeafDiff.of(types, change), ChangeLines.Highlighter.NONE, lines::add);
+                    root.codec().withSecrets(type -> secrets),
+                    change -> LeafDiff.of(types, change),
+                    ChangeLines.Highlighter.NONE,
+                    lines::add);
             if (passFirst(ConfigPath.ROOT, CHANGES_SHOWN_MAX, printer::print)) {
                 lines.add("and more; changes() returns all");
             }

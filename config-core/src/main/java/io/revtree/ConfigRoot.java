@@ -17,6 +17,7 @@ import io.revtree.repository.TreeCopier;
 import io.revtree.repository.TreeOpener;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.KvStore;
+import io.revtree.tree.Tree;
 import io.revtree.verify.Verifier;
 import io.revtree.watch.BranchWatchers;
 import java.nio.ByteBuffer;
@@ -342,7 +343,12 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public ConfigDiff diff(String from, String to) {
         Repository repository = repository();
-        return new ConfigDiff(repository.tree(repository.find(from)), repository.tree(repository.find(to)));
+        Tree before = repository.tree(repository.find(from));
+        CommitObject last = repository.find(to);
+        return new ConfigDiff(
+                before,
+                repository.tree(last),
+                () -> repository.schemas().read(last.schema()).secretFields());
     }
 
     /**
@@ -354,9 +360,13 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws PrunedRevisionException if one of the two commits is needed from the store, and was pruned
      */
     public ConfigDiff diff(CommitOutcome outcome) {
-        repository().checkOpen();
+        Repository repository = repository();
+        repository.checkOpen();
         return outcome.receipt() instanceof ConfigDiff.Sides sides
-                ? new ConfigDiff(sides.from(), sides.to())
+                ? new ConfigDiff(
+                        sides.from(),
+                        sides.to(),
+                        () -> repository.schemas().read(sides.schema()).secretFields())
                 : diff(outcome.previous().toString(), outcome.commit().id().toString());
     }
 

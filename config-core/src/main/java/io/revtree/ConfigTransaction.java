@@ -488,8 +488,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         };
         Draft landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.seal()));
         outcome = landed.outcome()
-                .withReceipt(
-                        new ConfigDiff.Sides(landed.base().tree(), landed.next().tree()));
+                .withReceipt(new ConfigDiff.Sides(
+                        landed.base().tree(),
+                        landed.next().tree(),
+                        landed.next().commit().schema()));
         return outcome;
     }
 

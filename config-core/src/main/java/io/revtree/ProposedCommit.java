@@ -80,7 +80,7 @@ public final class ProposedCommit {
      * @return the differences; none for a commit that only changes the schema, or a merge that brings nothing new
      */
     public ConfigDiff diff() {
-        return new ConfigDiff(candidate.before(), candidate.after());
+        return new ConfigDiff(candidate.before(), candidate.after(), candidate::secretFields);
     }
 
     /**

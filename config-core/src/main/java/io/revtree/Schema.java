@@ -11,6 +11,8 @@ import io.revtree.schema.OwnerOptions;
 import io.revtree.schema.SecretComparison;
 import io.revtree.schema.SensitiveFields;
 import io.revtree.schema.TreeSchema;
+import io.revtree.tree.PathPattern;
+import io.revtree.tree.Tree;
 import io.revtree.value.LeafDiff;
 import io.revtree.value.NestedValue;
 import io.revtree.value.ValueTypes;
@@ -187,6 +189,18 @@ public final class Schema {
      */
     public List<LeafChange> leaves(ConfigChange change) {
         return LeafDiff.of(ValueTypes.of(tree), change);
+    }
+
+    /**
+     * Returns the types of the nodes that a pattern can match.
+     *
+     * @param pattern a path with wildcards, as for {@link ConfigSnapshot#find}
+     * @return the types, those nearest to the root first
+     * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
+     * @throws InvalidPathException if the pattern is malformed
+     */
+    public List<Descriptor> typesOf(String pattern) {
+        return Tree.types(tree.root(), PathPattern.parse(pattern));
     }
 
     /**

@@ -15,8 +15,8 @@ public final class SealedText {
 
     private static final ByteString PREFIX_BYTES = ByteString.copyFromUtf8(PREFIX);
 
-    /** The prefix has a multiple of three bytes, so the following ones do not change its base64. */
-    private static final String PREFIX_BASE64 = Base64.getEncoder().encodeToString(PREFIX_BYTES.toByteArray());
+    /** The beginning of a sealed bytes value in JSON. The prefix has a multiple of three bytes, so the following ones do not change its base64. */
+    public static final String PREFIX_BASE64 = Base64.getEncoder().encodeToString(PREFIX_BYTES.toByteArray());
 
     private static final int SHOWN_CHARS = 6;
 

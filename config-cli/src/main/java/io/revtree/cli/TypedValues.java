@@ -16,7 +16,7 @@ final class TypedValues {
     /** The arguments of a command that takes no values. */
     static final TypedValues NONE = new TypedValues(List.of());
 
-    private static final Set<String> COMMANDS = Set.of("set", "add", "seal");
+    private static final Set<String> COMMANDS = Set.of("set", "add", "seal", "find");
 
     private static final Pattern OPTION = Pattern.compile("(?s)-.|--[a-z-]++(=.*)?");
 

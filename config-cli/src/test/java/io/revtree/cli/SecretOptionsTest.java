@@ -122,6 +122,7 @@ class SecretOptionsTest {
                         "docs/removing-secrets.md",
                         "other secrets or another key: old;",
                         "export them again");
+        assertThat(revtree.run("diff", "main~1", "main").out()).contains("password: secret sealed");
         String sealed = revtree.run("export").out();
         assertThat(planned + " " + done + sealed).contains("revtree:sealed:").doesNotContain("hunter2");
 

@@ -138,6 +138,42 @@ class SecretsScenarioTest {
     }
 
     @Test
+    void aSearchIsRefusedByItsPlaceWhateverTheValueIs() {
+        CommandLineRun shell = stage.storeShell("anna");
+
+        assertThat(List.of(
+                        "users",
+                        "users[0]",
+                        "accounts",
+                        "accounts.alice.password",
+                        "plugin",
+                        "plugin.value",
+                        "plugin.value.password",
+                        "plugin.value.community"))
+                .allSatisfy(field -> assertThat(
+                                shell.run("find", "/devices/*", field + "=x").err())
+                        .contains("is a secret"));
+        assertThat(shell.run("find", "/devices/*", "users=null", "plugin.value.name=null")
+                        .out())
+                .startsWith("/devices/olt-02");
+    }
+
+    @Test
+    void aSearchWithoutItsPatternDoesNotRepeatTheValue() {
+        assertThat(stage.storeShell("anna").run("find", "password=hunter2").err())
+                .contains("password=…")
+                .doesNotContain("hunter");
+    }
+
+    @Test
+    void aTextThatOnlyLooksSealedIsNotCalledASecret() {
+        CommandLineRun shell = stage.storeShell("anna");
+
+        assertThat(shell.run("set", OLT, "site=revtree:sealed:x", "--dry-run").out())
+                .contains("-> \"revtree:sealed:x\"");
+    }
+
+    @Test
     void aSearchForATextSkipsSecretsAndOnlyASealedTextSelectsAnElement() {
         CommandLineRun shell = stage.storeShell("anna");
         String text =

@@ -169,6 +169,7 @@ final class Drafter {
                 next.tree(),
                 base.commit().schema(),
                 next.schema(),
+                repository.schemas().read(next.schema()).secretFields(),
                 next.moves(),
                 next.ofSecrets());
     }

@@ -5,6 +5,7 @@ import io.revtree.history.CommitInfo;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param after the tree that the branch would have
  * @param schemaBefore the schema that the head links; null for the first commit
  * @param schemaAfter the schema that the commit would link
+ * @param secretFields the full names of the secret fields in that schema
  * @param moves false if the branch would stay where it is
  * @param ofSecrets the violations that sealing has found
  */
@@ -26,5 +28,6 @@ public record Candidate(
         Tree after,
         @Nullable BlobId schemaBefore,
         BlobId schemaAfter,
+        Set<String> secretFields,
         boolean moves,
         List<Violation> ofSecrets) {}

@@ -223,7 +223,16 @@ public final class TreeOpener {
         Tree tree = sealed.tree();
         settings.allChecks(ruleBook)
                 .of(
-                        new Candidate(settings.branch(), info, empty, tree, null, schemaId, true, sealed.violations()),
+                        new Candidate(
+                                settings.branch(),
+                                info,
+                                empty,
+                                tree,
+                                null,
+                                schemaId,
+                                schema.secretFields(),
+                                true,
+                                sealed.violations()),
                         () -> empty,
                         TimeLimit::alone)
                 .refuseAny();

@@ -15,6 +15,7 @@ import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.KeyShape;
+import io.revtree.schema.NodeType;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -471,7 +472,12 @@ public final class Tree {
 
     /** Returns the types of the nodes that a pattern can match; throws as {@link #check(PathPattern)} does. */
     public List<Descriptor> types(PathPattern pattern) {
-        return new PatternCheck(pattern).types(context.rootType());
+        return types(context.rootType(), pattern);
+    }
+
+    /** Returns the types that a pattern can match in any tree with a type of root. */
+    public static List<Descriptor> types(NodeType root, PathPattern pattern) {
+        return new PatternCheck(pattern).types(root);
     }
 
     /** Returns the matching nodes as readers get them through read hooks. */

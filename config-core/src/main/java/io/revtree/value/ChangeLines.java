@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prints changes as lines: {@code +} for an added node, {@code -} for a removed one, {@code ~} for a changed leaf. The change of a secret
- * is told in words, and a sealed text within a greater value is short.
+ * is told in words, and a sealed text within a greater value is short. A schema without secrets has all its values printed as they are.
  */
 public final class ChangeLines {
 
@@ -71,28 +71,35 @@ public final class ChangeLines {
     /** Prints the lines of a change: one for an added or removed node, otherwise one for each changed value. */
     public void print(ConfigChange change) {
         List<LeafChange> found = leaves == null ? List.of() : leaves.apply(change);
+        boolean hasSecrets = hasSecrets(change.after()) || hasSecrets(change.before());
         if (!found.isEmpty()) {
-            found.forEach(this::printLeaf);
+            found.forEach(leaf -> printLeaf(leaf, hasSecrets));
             return;
         }
         switch (change.kind()) {
-            case ADD -> out.accept(highlighter.added("+ " + change.path() + " " + line(change.after())));
-            case REMOVE -> out.accept(highlighter.removed("- " + change.path() + " " + line(change.before())));
+            case ADD -> out.accept(highlighter.added("+ " + change.path() + " " + line(change.after(), hasSecrets)));
+            case REMOVE ->
+                out.accept(highlighter.removed("- " + change.path() + " " + line(change.before(), hasSecrets)));
             case LIST -> {
                 String list = change.path().substring(change.path().lastIndexOf('/') + 1);
-                printField(change, "", list);
+                printField(change, "", list, hasSecrets);
             }
-            case UPDATE -> FieldValues.valuePaths(change).forEach(field -> printField(change, " " + field, field));
+            case UPDATE ->
+                FieldValues.valuePaths(change).forEach(field -> printField(change, " " + field, field, hasSecrets));
         }
     }
 
-    private void printLeaf(LeafChange leaf) {
-        String field = leaf.field().toString();
-        out.accept(highlighter.place("~ " + leaf.path() + (field.isEmpty() ? "" : " " + field)) + ": "
-                + description(leaf));
+    private boolean hasSecrets(@Nullable Message node) {
+        return node != null && json.hasSecrets(node.getDescriptorForType());
     }
 
-    private String description(LeafChange leaf) {
+    private void printLeaf(LeafChange leaf, boolean hasSecrets) {
+        String field = leaf.field().toString();
+        out.accept(highlighter.place("~ " + leaf.path() + (field.isEmpty() ? "" : " " + field)) + ": "
+                + description(leaf, hasSecrets));
+    }
+
+    private String description(LeafChange leaf, boolean hasSecrets) {
         FieldValue subject = leaf.subject();
         if (leaf.kind() == LeafChange.Kind.REENCODED) {
             return "same value, other encoding";
@@ -104,16 +111,15 @@ public final class ChangeLines {
         String before = Objects.toString(leaf.before(), UNSET);
         String after = Objects.toString(leaf.after(), UNSET);
         // The value that the marking of a field replaces is plain, and as secret as the sealed one.
-        if (isSealed(isEmpty(after) ? before : after)
-                || (subject instanceof NestedValue value && value.isSecretText())) {
+        if (subject instanceof NestedValue value && value.isSecretText()) {
             return ofSecret(before, after);
         }
         if (leaf.kind() != LeafChange.Kind.CHANGED && subject.position() >= 0) {
             return leaf.kind() == LeafChange.Kind.ADDED
-                    ? highlighter.added("inserted " + ShortSecrets.in(after))
-                    : highlighter.removed("removed " + ShortSecrets.in(before));
+                    ? highlighter.added("inserted " + shortened(after, hasSecrets))
+                    : highlighter.removed("removed " + shortened(before, hasSecrets));
         }
-        return ofValues(before, after);
+        return ofValues(before, after, hasSecrets);
     }
 
     /** Describes the change of a secret between two values in JSON, and shows neither. */
@@ -125,8 +131,13 @@ public final class ChangeLines {
                 isEmpty(before) ? "secret set" : isSealed(before) ? "secret changed" : "secret sealed");
     }
 
-    private String ofValues(String before, String after) {
-        return highlighter.removed(ShortSecrets.in(before)) + " -> " + highlighter.added(ShortSecrets.in(after));
+    private String ofValues(String before, String after, boolean hasSecrets) {
+        return highlighter.removed(shortened(before, hasSecrets)) + " -> "
+                + highlighter.added(shortened(after, hasSecrets));
+    }
+
+    private static String shortened(String json, boolean hasSecrets) {
+        return hasSecrets ? ShortSecrets.in(json) : json;
     }
 
     private static boolean isEmpty(String json) {
@@ -137,14 +148,16 @@ public final class ChangeLines {
         return json.startsWith("\"") && ShortSecrets.isSealed(json.substring(1));
     }
 
-    private void printField(ConfigChange change, String shown, String field) {
+    private void printField(ConfigChange change, String shown, String field, boolean hasSecrets) {
         String before = values.value(change.before(), field);
         String after = values.value(change.after(), field);
         out.accept(highlighter.place("~ " + change.path() + shown) + ": "
-                + (isSealed(isEmpty(after) ? before : after) ? ofSecret(before, after) : ofValues(before, after)));
+                + (hasSecrets && isSealed(isEmpty(after) ? before : after)
+                        ? ofSecret(before, after)
+                        : ofValues(before, after, hasSecrets)));
     }
 
-    private String line(@Nullable Message message) {
-        return message == null ? "" : ShortSecrets.in(json.line(message));
+    private String line(@Nullable Message message, boolean hasSecrets) {
+        return message == null ? "" : shortened(json.line(message), hasSecrets);
     }
 }

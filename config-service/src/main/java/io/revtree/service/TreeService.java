@@ -121,4 +121,9 @@ public interface TreeService {
 
     /** Returns the JSON codec for the messages of answers, which reads and writes each by its own schema. */
     JsonCodec codec();
+
+    /** Returns the codec for the values of a write, whose errors quote no secret of the branch that is written. */
+    default JsonCodec codecFor(TreeState head) {
+        return codec().withSecrets(type -> head.withOwnSecrets(schemaOf(type)).secretFields());
+    }
 }

@@ -38,6 +38,17 @@ public interface TreeState extends NodeReader {
     Schema schema();
 
     /**
+     * Returns a schema that knows the secrets of this state. A root with a schema of its own gives each message that of its own
+     * branch, whose marks can differ.
+     *
+     * @param ofMessage the result of {@link TreeService#schemaOf}
+     */
+    default Schema withOwnSecrets(Schema ofMessage) {
+        Schema stored = schema();
+        return ofMessage.secretFields().containsAll(stored.secretFields()) ? ofMessage : stored;
+    }
+
+    /**
      * Returns the place that a path has in the schema, whether or not there is a node.
      *
      * @throws NodeNotFoundException if the schema has no such place

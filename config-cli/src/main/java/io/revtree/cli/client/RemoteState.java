@@ -13,6 +13,7 @@ import io.revtree.PageRequest;
 import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.Violations;
+import io.revtree.json.JsonCodec;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
@@ -23,6 +24,7 @@ import io.revtree.service.Unrevealed;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import io.revtree.service.value.ValueFilter;
 import io.revtree.store.StoreException;
 import java.io.IOException;
 import java.util.Iterator;
@@ -172,6 +174,11 @@ class RemoteState implements TreeState {
 
     @Override
     public Stream<FoundNode> find(Search search) {
+        if (!schema.secretFields().isEmpty()) { // a refused value must not reach a URL, which proxies log
+            JsonCodec codec =
+                    new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> schema.secretFields());
+            ValueFilter unused = new ValueFilter(search.where(), schema.typesOf(search.pattern()), schema, codec);
+        }
         return pages(
                 (@Nullable FoundNode last) -> read("find", null)
                         .with("pattern", search.pattern())

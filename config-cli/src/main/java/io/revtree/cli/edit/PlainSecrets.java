@@ -1,15 +1,16 @@
 package io.revtree.cli.edit;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Schema;
-import io.revtree.SealedText;
 import io.revtree.cli.format.Format;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.value.NodeValues;
 import io.revtree.value.NestedValue;
+import io.revtree.value.ShortSecrets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -31,19 +32,12 @@ record PlainSecrets(Schema schema, Descriptor type, Format format) implements Pr
         }
     }
 
-    private static boolean hasPlain(NestedValue value) {
-        return value.parts().isEmpty()
-                ? value.isSecret() && isPlain(value)
-                : value.parts().stream().anyMatch(PlainSecrets::hasPlain);
-    }
-
-    private static boolean isPlain(NestedValue leaf) {
-        if (leaf.value() instanceof ByteString bytes) {
-            return !bytes.isEmpty() && !SealedText.isSealed(bytes);
-        }
-        // A wrapper and a value of free JSON are messages.
-        boolean isText = leaf.value() instanceof String
-                || (leaf.value() instanceof Message && leaf.json().startsWith("\""));
-        return isText && !leaf.text().isEmpty() && !SealedText.isSealed(leaf.text());
+    private static boolean hasPlain(NestedValue node) {
+        List<NestedValue> leaves = new ArrayList<>();
+        node.forEachLeaf(leaves::add);
+        return leaves.stream()
+                .filter(NestedValue::isSecretText)
+                .map(NestedValue::text)
+                .anyMatch(text -> !text.isEmpty() && !ShortSecrets.isSealed(text));
     }
 }

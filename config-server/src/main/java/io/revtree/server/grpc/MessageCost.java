@@ -74,19 +74,19 @@ public final class MessageCost {
     /** Returns the estimate for a message that has fields which are marked as secrets. */
     static long of(byte[] bytes, int offset, Descriptor type, Types types, Predicate<FieldDescriptor> isSecret) {
         MessageCost scan = new MessageCost(bytes, types, isSecret);
-        scan.message(offset, bytes.length - offset, type, 0);
+        scan.message(offset, bytes.length - offset, type, 0, false);
         return scan.cost + (long) (bytes.length - offset) * PER_BYTE;
     }
 
     /** Counts a part of the bytes as a message. A fault ends that part alone, since an Any is parsed by itself. */
-    private void message(int offset, int length, Descriptor type, int depth) {
+    private void message(int offset, int length, Descriptor type, int depth, boolean isBelowMark) {
         if (depth > DEPTH_MAX) {
             cost += atMost(length);
             return;
         }
         try {
             CodedInputStream in = CodedInputStream.newInstance(bytes, offset, length);
-            fields(in, offset, type, depth);
+            fields(in, offset, type, depth, isBelowMark);
         } catch (IOException e) {
             // The parser stops at the same place, and says why.
         }
@@ -97,8 +97,10 @@ public final class MessageCost {
      *
      * @param offset where the stream begins in the bytes
      * @param type null for an unknown group
+     * @param isBelowMark whether each string and bytes value in it is a secret
      */
-    private void fields(CodedInputStream in, int offset, @Nullable Descriptor type, int depth) throws IOException {
+    private void fields(CodedInputStream in, int offset, @Nullable Descriptor type, int depth, boolean isBelowMark)
+            throws IOException {
         if (depth > DEPTH_MAX) {
             throw new InvalidProtocolBufferException("groups nest too deeply");
         }
@@ -113,8 +115,9 @@ public final class MessageCost {
             }
             FieldDescriptor field = type == null ? null : field(type, tag);
             cost += field == null ? PER_UNKNOWN_FIELD : PER_VALUE;
+            boolean isMarked = isBelowMark || (field != null && isSecret.test(field));
             if (wireType == WireFormat.WIRETYPE_START_GROUP) {
-                fields(in, offset, field == null ? null : field.getMessageType(), depth + 1);
+                fields(in, offset, field == null ? null : field.getMessageType(), depth + 1, isMarked);
             } else if (wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED || field == null) {
                 in.skipField(tag);
             } else {
@@ -124,10 +127,6 @@ public final class MessageCost {
                     cost += atMost(bytes.length - start); // a parser can begin before it notices
                 }
                 in.skipRawBytes(length);
-                if (isSecret.test(field)) { // a message can have a secret in every three bytes
-                    cost += (long) PER_SECRET
-                            * (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE ? length / 3 : 1);
-                }
                 if (any != null) {
                     any.set(field, start, length);
                 } else if (field.isPackable()) {
@@ -138,12 +137,14 @@ public final class MessageCost {
                         cost = Math.max(cost, atMost(bytes.length));
                     }
                     seen.set(field.getIndex());
-                    message(start, length, field.getMessageType(), depth + 1);
+                    message(start, length, field.getMessageType(), depth + 1, isMarked);
+                } else if (isMarked) {
+                    cost += PER_SECRET;
                 }
             }
         }
         if (any != null) {
-            any.count(depth);
+            any.count(depth, isBelowMark);
         }
     }
 
@@ -193,11 +194,11 @@ public final class MessageCost {
             }
         }
 
-        void count(int depth) {
+        void count(int depth, boolean isBelowMark) {
             Descriptor type = types.named(url.substring(url.lastIndexOf('/') + 1));
             if (type != null) {
                 cost += depth > 2 ? 2L * valueLength : 0; // each Any within another one has a copy of its content
-                message(valueStart, valueLength, type, depth + 1);
+                message(valueStart, valueLength, type, depth + 1, isBelowMark);
             }
         }
     }

@@ -32,7 +32,7 @@ final class ParseResource {
         call.parameters().refuseOthers();
         SourceMap.Source source = new SourceMap.Source("the body", JsonBody.value(call), state.schema());
         Parsed parsed = field == null
-                ? node(source, place, call.tree().codec().read(source.text(), place.type()))
+                ? node(source, place, call.tree().codecFor(head).read(source.text(), place.type()))
                 : valueAt(source, state, place, NodeValues.path(field));
         Map<String, Integer> lines = new LinkedHashMap<>();
         for (String one : located) {

@@ -101,7 +101,7 @@ public final class TreeResource {
                     path,
                     inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
         }
-        return call.tree().codec().read(JsonBody.value(call), place.type());
+        return call.tree().codecFor(call.head()).read(JsonBody.value(call), place.type());
     }
 
     /**

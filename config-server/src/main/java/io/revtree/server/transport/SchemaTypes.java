@@ -35,6 +35,12 @@ public final class SchemaTypes {
         add(FieldMask.getDescriptor().getFile());
         addFields(schema.root(), new HashSet<>());
         secretFields = schema.secretFields();
+        if (!secretFields.isEmpty()) {
+            addSecretFields();
+        }
+    }
+
+    private void addSecretFields() {
         // Sealing adds about 110 bytes to a value, whose copies then cost as much as a value of free JSON.
         types.values().stream()
                 .flatMap(type -> type.getFields().stream())

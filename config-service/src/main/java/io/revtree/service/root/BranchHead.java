@@ -70,7 +70,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
         ConfigBranch target = branch.with(commitOptions(options));
         Deciding choices = new Deciding(root, target, options.choices());
         if (write instanceof Write.Edits edits) {
-            return edit(target, edits.base(), new EditRun(edits, snapshot, root::schemaOf, codec), choices, options);
+            return edit(target, edits.base(), new EditRun(edits, snapshot, this::schemaOf, codec), choices, options);
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.

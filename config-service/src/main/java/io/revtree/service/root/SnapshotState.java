@@ -52,8 +52,13 @@ class SnapshotState implements TreeState {
     SnapshotState(ConfigRoot root, ConfigSnapshot snapshot, JsonCodec codec, RevealRight right) {
         this.root = root;
         this.snapshot = snapshot;
-        this.codec = codec;
+        this.codec = codec.withSecrets(type -> schemaOf(type).secretFields());
         this.right = right;
+    }
+
+    /** Returns the schema for the messages of a type in this state. */
+    final Schema schemaOf(Descriptor type) {
+        return withOwnSecrets(root.schemaOf(type));
     }
 
     @Override
@@ -143,7 +148,7 @@ class SnapshotState implements TreeState {
     @Override
     public Stream<FoundNode> find(Search search) {
         List<Descriptor> types = snapshot.typesOf(search.pattern());
-        ValueFilter filter = new ValueFilter(search.where(), types, root.schemaOf(types.get(0)), codec);
+        ValueFilter filter = new ValueFilter(search.where(), types, schemaOf(types.get(0)), codec);
         String after = search.after();
         return (after == null ? snapshot.find(search.pattern()) : snapshot.findAfter(search.pattern(), after))
                 .filter(node -> filter.test(node.message()));

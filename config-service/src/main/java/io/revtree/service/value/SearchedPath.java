@@ -13,13 +13,18 @@ import io.revtree.json.JsonCodec;
 import io.revtree.json.Misspelling;
 import io.revtree.service.request.RequestException;
 import io.revtree.value.NestedValue;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The check of a searched field and value against the schema, so that a mistake does not pass for "no such node". It walks an empty node.
@@ -153,12 +158,6 @@ final class SearchedPath {
         if (name == null) {
             throw refusal(i, "is not a list; name one of its fields");
         }
-        if (name.equals("value")) {
-            if (comparesValue && start.isMarked()) {
-                throw comparesSecret();
-            }
-            return NodeValues.of(schema, Any.getDefaultInstance()); // it can hold any of protobuf's own types there
-        }
         Collection<Descriptor> types = codec.anyTypes(schema.root());
         List<Descriptor> candidates = types.stream()
                 .filter(type -> JsonCodec.hasFieldsAsMembers(type) && codec.field(type, name) != null)
@@ -173,6 +172,9 @@ final class SearchedPath {
             } catch (RequestException e) {
                 furthest = furthest == null || reach(e) > reach(furthest) ? e : furthest;
             }
+        }
+        if (name.equals("value")) {
+            return inOwnType(codec, start);
         }
         if (found != null) {
             return found;
@@ -192,6 +194,21 @@ final class SearchedPath {
                 i, "no type of the schema has a field " + name + (near == null ? "" : "; did you mean " + near + "?"));
     }
 
+    /** Returns the member {@code value} of an Any, which can have any of protobuf's own types, and so another Any. */
+    private NestedValue inOwnType(JsonCodec codec, Start start) {
+        if (comparesValue && start.isMarked()) {
+            throw comparesSecret();
+        }
+        if (start.step() + 1 < steps.size() && !schema.secretFields().isEmpty()) {
+            try {
+                NestedValue unused = inAny(codec, new Start(start.step() + 1, start.isMarked()));
+            } catch (RequestException e) {
+                // A Struct can have the rest of the path.
+            }
+        }
+        return NodeValues.of(schema, Any.getDefaultInstance());
+    }
+
     /** Returns the length of the path with which a refusal begins. The type that fits longest was probably meant. */
     private static int reach(RequestException refusal) {
         return Objects.requireNonNull(refusal.getMessage()).indexOf(": ");
@@ -199,17 +216,40 @@ final class SearchedPath {
 
     private NestedValue fitting(NestedValue place, boolean isBelowMark) {
         boolean holdsTexts = place.isText() || place.isWholeList() || place.messageType() != null;
-        if (comparesValue && holdsTexts && (isBelowMark || place.isSecret())) {
+        if (comparesValue && holdsTexts && (isBelowMark || place.isSecret() || reachesSecret(place))) {
             throw comparesSecret();
         }
         if (!wanted.isNull()) {
-            place.holding(wanted.valueFor(place)).forEachLeaf(leaf -> {
-                if (comparesValue && leaf.isSecretText()) {
-                    throw comparesSecret();
-                }
-            });
+            Object unused = wanted.valueFor(place);
         }
         return place;
+    }
+
+    /** Returns whether a message at a place can have a secret. The type alone decides, so that a client can ask without the value. */
+    private boolean reachesSecret(NestedValue place) {
+        FieldDescriptor own = place.field();
+        Descriptor first = place.isWholeList() && own != null ? typeOf(own) : place.messageType();
+        if (first == null || schema.secretFields().isEmpty()) {
+            return false;
+        }
+        Set<Descriptor> seen = new HashSet<>(Set.of(first));
+        Deque<Descriptor> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            Descriptor type = open.remove();
+            if (type.getFullName().equals(Any.getDescriptor().getFullName())
+                    || type.getFields().stream().anyMatch(schema::isSecret)) {
+                return true;
+            }
+            type.getFields().stream()
+                    .map(SearchedPath::typeOf)
+                    .filter(inner -> inner != null && seen.add(inner))
+                    .forEach(open::add);
+        }
+        return false;
+    }
+
+    private static @Nullable Descriptor typeOf(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE ? field.getMessageType() : null;
     }
 
     /** Returns the refusal of a secret. It names only fields, since a selector on the way may have a value too. */
