@@ -8,6 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -137,7 +138,7 @@ class SecretVersionsTest {
         Schema stored = commitBy(schema(PLUGIN)
                 .anyTypes(FileDescriptorSet.newBuilder().addFile(plugins).build()));
 
-        assertThat(stored.anyTypes().get("p.Plugin").findFieldByName("fallback"))
+        assertThat(Objects.requireNonNull(stored.anyTypes().get("p.Plugin")).findFieldByName("fallback"))
                 .isNotNull();
     }
 
