@@ -88,6 +88,21 @@ class OtherProgramsTest {
     }
 
     @Test
+    void theStoredSchemaOfAnotherTreeBringsItsMarks(@TempDir Path folder) {
+        Schema marked = fleets.create().head().schema();
+        try (Fleets other = new Fleets(folder)) {
+            Schema unmarked = other.createUnmarked().head().schema();
+
+            other.kept(ConfigRoot.builder(other.store, marked).load()).upgradeSchema("mark");
+            fleets.kept(ConfigRoot.builder(fleets.store, unmarked).load()).upgradeSchema("states nothing");
+
+            assertThat(other.writer().head().schema().secretFields()).isEqualTo(marked.secretFields());
+            assertThat(fleets.writer().head().schema().secretFields()).isEqualTo(marked.secretFields());
+            assertThat(other.writer().get("/", -1).toString()).doesNotContain(PLAIN);
+        }
+    }
+
+    @Test
     void aProgramWithoutTheModuleWritesAllButPlainSecrets() throws ReflectiveOperationException {
         fleets.create();
 

@@ -13,8 +13,8 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -118,9 +118,10 @@ public final class RevtreeAutoConfiguration {
         return builder -> keyring.ifAvailable(builder::keyring);
     }
 
-    /** Ends the start if the key file is that of another tree. Spring creates such a bean also with lazy initialization. */
+    /** Ends the start if the key file is that of another tree, also with lazy initialization. */
     @Bean
-    SmartInitializingSingleton revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
+    @Lazy(false)
+    InitializingBean revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
         return () ->
                 keyring.ifAvailable(keys -> keys.checkOpens(root.head().schema().sealingKey()));
     }
