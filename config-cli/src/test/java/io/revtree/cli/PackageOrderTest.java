@@ -28,6 +28,7 @@ class PackageOrderTest {
             CLI + ".write",
             CLI + ".refs",
             CLI + ".edit",
+            CLI + ".admin.schema",
             CLI + ".admin",
             CLI + ".completion",
             CLI + ".demo",
@@ -84,7 +85,7 @@ class PackageOrderTest {
     void onlyCommandsThatNeedTheStoreUseTheLibraryPastTheService() {
         assertThat(uses(type -> LIBRARY.contains(outermost(type))).stream()
                         .map(Dependency::getOriginClass)
-                        .filter(user -> !user.getPackageName().equals(CLI + ".admin"))
+                        .filter(user -> !user.getPackageName().startsWith(CLI + ".admin"))
                         .map(PackageOrderTest::outermost))
                 .containsOnly(CLI + ".command.OpenTree", CLI + ".demo.DemoPage");
     }

@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 /** The writes through every door of one tree in RocksDB, with each of their fates, and the collection of all that they leave behind. */
 final class Tour {
 
-    /** Whether each door meets each fate, and the shell makes each slip: {@code -Drevtree.leaks.all}. */
+    /** True if each door meets each fate, and the shell makes each slip: {@code -Drevtree.leaks.all}. */
     private static final boolean IS_LONG = Boolean.getBoolean("revtree.leaks.all");
 
     /** The number of devices that exist at the beginning: one for each door. */

@@ -38,7 +38,7 @@ final class JsonSyntaxError {
     private final String text;
     private final boolean isStrict;
 
-    /** Whether the reason may have parts of the text. */
+    /** True if the reason may have parts of the text. */
     private final boolean quotes;
 
     /** The positions of all brackets that are open. */

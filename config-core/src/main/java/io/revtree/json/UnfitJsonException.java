@@ -20,7 +20,7 @@ final class UnfitJsonException extends RuntimeException {
     /** The problem without any part of the text. */
     private final String unquoted;
 
-    /** Whether the quoted part of the text is known to be meant for the innermost field alone. */
+    /** True if the quoted part of the text is known to be meant for the innermost field alone. */
     private final boolean isSingle;
 
     /** The fields that lead to the value, from the innermost one. */

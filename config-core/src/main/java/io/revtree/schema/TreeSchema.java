@@ -44,7 +44,7 @@ public final class TreeSchema {
     final SchemaTypes types;
     final OwnerOptions options;
 
-    /** Whether an upgrade gives the sealing key also to a tree that has another one. */
+    /** True if an upgrade gives the sealing key also to a tree that has another one. */
     final boolean replacesKey;
 
     private final boolean isDeepMerge;

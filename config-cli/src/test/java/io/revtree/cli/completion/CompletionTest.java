@@ -38,7 +38,7 @@ class CompletionTest {
 
     @Test
     void commandsAndOptionsAreCompleted() {
-        assertThat(complete("re")).containsExactly("refs", "restore", "revert");
+        assertThat(complete("re")).containsExactly("refs", "restore", "revert", "rekey");
         assertThat(complete("")).contains("get", "edit").doesNotContain("__complete");
         assertThat(complete("help", "he")).containsExactly("help");
         assertThat(complete("get", "--de")).containsExactly("--depth", "--deep");

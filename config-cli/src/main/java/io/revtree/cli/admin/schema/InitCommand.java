@@ -1,4 +1,4 @@
-package io.revtree.cli.admin;
+package io.revtree.cli.admin.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DynamicMessage;

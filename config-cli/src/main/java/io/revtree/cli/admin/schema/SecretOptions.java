@@ -1,4 +1,4 @@
-package io.revtree.cli.admin;
+package io.revtree.cli.admin.schema;
 
 import io.revtree.Keyring;
 import io.revtree.Schema;

@@ -1,4 +1,4 @@
-package io.revtree.cli.admin;
+package io.revtree.cli.admin.schema;
 
 import io.revtree.cli.terminal.UsageFault;
 import java.util.LinkedHashMap;
