@@ -10,22 +10,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Timeout;
 
 /** The life of a tree with a secret in each child: its import, commits, revealing and a new key, beside a tree without secrets. */
+@Fork(
+        value = 1,
+        jvmArgs = {Heap.INITIAL_SIZE, Heap.MAXIMUM_SIZE, Heap.COLLECTOR, Heap.PRE_TOUCH})
+@Timeout(time = 30, timeUnit = TimeUnit.MINUTES)
 public class SealedImports extends SideBySide {
 
     private static final int TURNS = 40;
     private static final int TURN_COMMITS = 100;
 
-    @Param({FreshStore.MEMORY, FreshStore.ROCKSDB})
+    @Param(FreshStore.MEMORY)
     public String url = FreshStore.MEMORY;
 
     @Param("100000")
@@ -46,6 +56,9 @@ public class SealedImports extends SideBySide {
         public double revealMillis;
         public double rekeyMillis;
 
+        /** The slowest of the commits that another thread makes meanwhile, ten in a second. */
+        public double longestWaitMillis;
+
         /** Commits that change a field beside the secret. */
         public double besideRatio;
 
@@ -53,30 +66,19 @@ public class SealedImports extends SideBySide {
     }
 
     static Stream<Goal> goals() {
-        return Stream.of(FreshStore.MEMORY, FreshStore.ROCKSDB).flatMap(url -> {
-            String name = "secrets in 100000 nodes, " + url + " ";
-            Function<String, ToDoubleFunction<Figures>> counter =
-                    wanted -> figures -> figures.counter("SealedImports.life", wanted, "url=" + url, "children=100000");
-            return Stream.of(
-                    new Goal(
-                            name + "import without secrets",
-                            "ms",
-                            true,
-                            Double.NaN,
-                            counter.apply("plainImportMillis")),
-                    new Goal(name + "import of plain values", "ms", true, Double.NaN, counter.apply("importMillis")),
-                    new Goal(
-                            name + "import of sealed texts",
-                            "ms",
-                            true,
-                            Double.NaN,
-                            counter.apply("sealedImportMillis")),
-                    new Goal(name + "revealing all", "ms", true, Double.NaN, counter.apply("revealMillis")),
-                    new Goal(name + "new key", "ms", true, Double.NaN, counter.apply("rekeyMillis")),
-                    new Goal(
-                            name + "commits beside a secret", "times", false, Double.NaN, counter.apply("besideRatio")),
-                    new Goal(name + "commits of a secret", "times", false, Double.NaN, counter.apply("secretRatio")));
-        });
+        String url = FreshStore.MEMORY;
+        String name = "secrets in 100000 nodes, " + url + " ";
+        Function<String, ToDoubleFunction<Figures>> counter =
+                wanted -> figures -> figures.counter("SealedImports.life", wanted, "url=" + url, "children=100000");
+        return Stream.of(
+                new Goal(name + "import without secrets", "ms", true, Double.NaN, counter.apply("plainImportMillis")),
+                new Goal(name + "import of plain values", "ms", true, Double.NaN, counter.apply("importMillis")),
+                new Goal(name + "import of sealed texts", "ms", true, Double.NaN, counter.apply("sealedImportMillis")),
+                new Goal(name + "revealing all", "ms", true, Double.NaN, counter.apply("revealMillis")),
+                new Goal(name + "new key", "ms", true, Double.NaN, counter.apply("rekeyMillis")),
+                new Goal(name + "longest wait meanwhile", "ms", true, Double.NaN, counter.apply("longestWaitMillis")),
+                new Goal(name + "commits beside a secret", "times", false, Double.NaN, counter.apply("besideRatio")),
+                new Goal(name + "commits of a secret", "times", false, Double.NaN, counter.apply("secretRatio")));
     }
 
     @Benchmark
@@ -108,7 +110,10 @@ public class SealedImports extends SideBySide {
                     .keyring(newer)
                     .load()) {
                 results.revealMillis = millis(() -> holder.head().revealed().list("/lines"));
-                results.rekeyMillis = millis(() -> holder.upgradeSchema("rekey"));
+                CompletableFuture<Double> rekeying =
+                        CompletableFuture.supplyAsync(() -> millis(() -> holder.upgradeSchema("rekey")));
+                results.longestWaitMillis = longestWait(holder, rekeying);
+                results.rekeyMillis = rekeying.join();
             }
         } finally {
             try (Stream<Path> files = Files.list(folder)) {
@@ -136,6 +141,17 @@ public class SealedImports extends SideBySide {
         Side side = new Side();
         side.time(1, work);
         return side.millis();
+    }
+
+    private double longestWait(ConfigRoot root, Future<?> until) {
+        double longest = 0;
+        while (!until.isDone()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+            Side commit = new Side();
+            commit.time(1, () -> root.setField("/lines/" + id(random.nextInt(children)), "plan", id(random.nextInt())));
+            longest = Math.max(longest, commit.millis());
+        }
+        return longest;
     }
 
     private double ratio(ConfigRoot plain, ConfigRoot sealed, String field) {
