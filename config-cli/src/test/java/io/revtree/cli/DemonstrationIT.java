@@ -131,6 +131,7 @@ class DemonstrationIT {
                 shown.lines()
                         .filter(line -> line.startsWith("$ "))
                         .map(line -> line.substring(2).replace("rocksdb:here/store", "rocksdb:here/again"))
+                        .map(line -> line.replace("here/demo.key", "here/again.key"))
                         .reduce(launcher, (script, line) -> script + line + "\n"));
         ProgramRun retyped =
                 ProgramRun.of(folder, List.of("sh", "retyped.sh"), Map.of()).succeeds();
@@ -139,6 +140,7 @@ class DemonstrationIT {
                         "~ /devices/onu-07-11 vlan: 13 -> 77", "/flows/30064771073 actions[0].push_vlan: 1007 -> 2007");
         assertThat(retyped.out().lines().filter(line -> line.startsWith("exit ")))
                 .containsExactly("exit 1 of set", "exit 1 of rm");
+        assertThat(retyped.out().lines()).contains("fjord-7Kq2");
     }
 
     private static ProgramRun run(List<String> args) throws IOException, InterruptedException {
