@@ -29,7 +29,7 @@ public class RuledCommits extends SideBySide {
     private static final HexFormat HEX = HexFormat.of();
 
     @Param({FreshStore.MEMORY, FreshStore.ROCKSDB})
-    public String url = FreshStore.MEMORY;
+    public String store = FreshStore.MEMORY;
 
     @Param({"100000", "1000000"})
     public int children;
@@ -70,13 +70,13 @@ public class RuledCommits extends SideBySide {
 
     static Stream<Goal> goals() {
         return Stream.of(FreshStore.MEMORY, FreshStore.ROCKSDB)
-                .flatMap(url -> Stream.of(100_000, 1_000_000).flatMap(children -> goals(url, children)));
+                .flatMap(store -> Stream.of(100_000, 1_000_000).flatMap(children -> goals(store, children)));
     }
 
-    private static Stream<Goal> goals(String url, int children) {
-        String name = "rules on " + children + " nodes, " + url + " ";
+    private static Stream<Goal> goals(String store, int children) {
+        String name = "rules on " + children + " nodes, " + store + " ";
         BiFunction<String, String, ToDoubleFunction<Figures>> counter = (method, wanted) ->
-                figures -> figures.counter("RuledCommits." + method, wanted, "url=" + url, "children=" + children);
+                figures -> figures.counter("RuledCommits." + method, wanted, "store=" + store, "children=" + children);
         return Stream.of(
                 new Goal(
                         name + "without rules",
@@ -146,7 +146,7 @@ public class RuledCommits extends SideBySide {
 
     private final class Tree implements AutoCloseable {
 
-        private final FreshStore store = FreshStore.open(url);
+        private final FreshStore fresh = FreshStore.open(store);
         private final SplittableRandom random = new SplittableRandom(1);
         private final int[] generations = new int[children];
         private final Depot first;
@@ -158,7 +158,7 @@ public class RuledCommits extends SideBySide {
             if (hasRules) {
                 schema.refersTo("revtree.benchmarks.Line.plan", "/plans").unique("revtree.benchmarks.Line.address");
             }
-            root = ConfigRoot.builder(store.store(), schema.build()).create(Depot.getDefaultInstance());
+            root = ConfigRoot.builder(fresh.store(), schema.build()).create(Depot.getDefaultInstance());
             Depot.Builder depot = Depot.newBuilder();
             for (int i = 0; i < PLANS; i++) {
                 depot.addPlans(Plan.newBuilder().setName("plan-" + i));
@@ -202,7 +202,7 @@ public class RuledCommits extends SideBySide {
         @Override
         public void close() {
             root.close();
-            store.close();
+            fresh.close();
         }
     }
 }

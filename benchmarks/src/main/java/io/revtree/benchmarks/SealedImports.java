@@ -13,7 +13,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ public class SealedImports extends SideBySide {
     private static final int TURN_COMMITS = 100;
 
     @Param(FreshStore.MEMORY)
-    public String url = FreshStore.MEMORY;
+    public String store = FreshStore.MEMORY;
 
     @Param("100000")
     public int children;
@@ -56,7 +55,7 @@ public class SealedImports extends SideBySide {
         public double revealMillis;
         public double rekeyMillis;
 
-        /** The slowest of the commits that another thread makes meanwhile, ten in a second. */
+        /** The slowest of the commits that another root makes meanwhile, ten in a second, as another process would. */
         public double longestWaitMillis;
 
         /** Commits that change a field beside the secret. */
@@ -66,10 +65,10 @@ public class SealedImports extends SideBySide {
     }
 
     static Stream<Goal> goals() {
-        String url = FreshStore.MEMORY;
-        String name = "secrets in 100000 nodes, " + url + " ";
+        String store = FreshStore.MEMORY;
+        String name = "secrets in 100000 nodes, " + store + " ";
         Function<String, ToDoubleFunction<Figures>> counter =
-                wanted -> figures -> figures.counter("SealedImports.life", wanted, "url=" + url, "children=100000");
+                wanted -> figures -> figures.counter("SealedImports.life", wanted, "store=" + store, "children=100000");
         return Stream.of(
                 new Goal(name + "import without secrets", "ms", true, Double.NaN, counter.apply("plainImportMillis")),
                 new Goal(name + "import of plain values", "ms", true, Double.NaN, counter.apply("importMillis")),
@@ -82,12 +81,12 @@ public class SealedImports extends SideBySide {
     }
 
     @Benchmark
-    public void life(Results results) throws IOException {
+    public void life(Results results) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("revtree-keys-");
         Keyring keys = Keyring.generate(folder.resolve("key"));
-        try (FreshStore one = FreshStore.open(url);
-                FreshStore other = FreshStore.open(url);
-                FreshStore third = FreshStore.open(url);
+        try (FreshStore one = FreshStore.open(store);
+                FreshStore other = FreshStore.open(store);
+                FreshStore third = FreshStore.open(store);
                 ConfigRoot plain = ConfigRoot.create(one.store(), Depot.getDefaultInstance());
                 ConfigRoot sealed = create(other, keys);
                 ConfigRoot copy = create(third, keys)) {
@@ -112,7 +111,7 @@ public class SealedImports extends SideBySide {
                 results.revealMillis = millis(() -> holder.head().revealed().list("/lines"));
                 CompletableFuture<Double> rekeying =
                         CompletableFuture.supplyAsync(() -> millis(() -> holder.upgradeSchema("rekey")));
-                results.longestWaitMillis = longestWait(holder, rekeying);
+                results.longestWaitMillis = longestWait(sealed, rekeying);
                 results.rekeyMillis = rekeying.join();
             }
         } finally {
@@ -125,8 +124,8 @@ public class SealedImports extends SideBySide {
         }
     }
 
-    private static ConfigRoot create(FreshStore store, Keyring keys) {
-        return ConfigRoot.builder(store.store(), schema(keys)).create(Depot.getDefaultInstance());
+    private static ConfigRoot create(FreshStore fresh, Keyring keys) {
+        return ConfigRoot.builder(fresh.store(), schema(keys)).create(Depot.getDefaultInstance());
     }
 
     private static Schema schema(Keyring keys) {
@@ -143,10 +142,10 @@ public class SealedImports extends SideBySide {
         return side.millis();
     }
 
-    private double longestWait(ConfigRoot root, Future<?> until) {
+    private double longestWait(ConfigRoot root, Future<?> until) throws InterruptedException {
         double longest = 0;
         while (!until.isDone()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+            TimeUnit.MILLISECONDS.sleep(100);
             Side commit = new Side();
             commit.time(1, () -> root.setField("/lines/" + id(random.nextInt(children)), "plan", id(random.nextInt())));
             longest = Math.max(longest, commit.millis());
