@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.TextFormat;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
@@ -144,6 +145,17 @@ class ProtoTextTest {
                 .contains("(revtree.child_node) = {key: \"id\"}")
                 .doesNotContain("extend", "descriptor.proto");
         assertThat(stored(text(stored))).isEqualTo(stored);
+    }
+
+    @Test
+    void relativeNamesOfTypesStayAsTheyAre() throws IOException {
+        FileDescriptorSet stored = stored(PROTO3);
+        String relative = stored.toString().replaceAll("type_name: \"\\.(Root\\.)?", "type_name: \"");
+
+        String text = text(Schema.of(TextFormat.parse(relative, FileDescriptorSet.class), "Root")
+                .files());
+
+        assertThat(stored(text)).as(text).isEqualTo(stored);
     }
 
     @Test

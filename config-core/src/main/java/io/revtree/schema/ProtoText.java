@@ -248,7 +248,7 @@ final class ProtoText {
     /** Returns the type in a scope that has the simple name of a field's type; an empty one if there is none. */
     private static DescriptorProto nestedType(FieldDescriptorProto field, List<DescriptorProto> scope) {
         return scope.stream()
-                .filter(nested -> field.getTypeName().endsWith("." + nested.getName()))
+                .filter(nested -> simpleName(field.getTypeName()).equals(nested.getName()))
                 .findFirst()
                 .orElse(DescriptorProto.getDefaultInstance());
     }
@@ -271,6 +271,9 @@ final class ProtoText {
 
     /** Returns the name of a type as one would write it; from the top level where something else hides it. */
     private String typeName(String full) {
+        if (!full.startsWith(".")) {
+            return full; // Descriptors that protoc did not make can have relative names, with the scoping of the text.
+        }
         String prefix = file.getPackage().isEmpty() ? "." : "." + file.getPackage() + ".";
         if (full.startsWith(prefix)) {
             String name = full.substring(prefix.length());
