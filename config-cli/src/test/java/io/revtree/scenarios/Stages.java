@@ -85,6 +85,10 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
         closing.forEach(CompletableFuture::join);
         Objects.requireNonNull(sample).close();
         Stream.of(ruled, sealed).filter(Objects::nonNull).forEach(Stage::close);
+        // Classes with a common base share this extension.
+        closing.clear();
+        ruled = null;
+        sealed = null;
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(folder))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
