@@ -34,13 +34,19 @@ class DeployedServerIT {
 
     private record Result(int code, String output) {}
 
+    /** Returns stderr and then stdout. Docker relays the two separately, so their order in one pipe would be random. */
     private static Result attempt(List<String> command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .directory(PROJECT.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return new Result(process.waitFor(), output);
+        Path errors = Files.createTempFile("revtree-it", ".err");
+        try {
+            Process process = new ProcessBuilder(command)
+                    .directory(PROJECT.toFile())
+                    .redirectError(errors.toFile())
+                    .start();
+            String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(process.waitFor(), (Files.readString(errors) + out).strip());
+        } finally {
+            Files.delete(errors);
+        }
     }
 
     /**
