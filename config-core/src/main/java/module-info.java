@@ -12,6 +12,7 @@ module io.revtree {
     exports io.revtree;
     exports io.revtree.options;
     exports io.revtree.spi;
+    exports io.revtree.status;
     exports io.revtree.value to
             io.revtree.server,
             io.revtree.service;

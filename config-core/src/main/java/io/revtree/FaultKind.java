@@ -90,6 +90,9 @@ public enum FaultKind {
     }
 
     private static FaultKind kind(ConfigException fault) {
+        if (fault instanceof ReconcilerException ofReconciler) {
+            return ofReconciler.kind();
+        }
         if (fault instanceof PrunedRevisionException) {
             return GONE;
         }

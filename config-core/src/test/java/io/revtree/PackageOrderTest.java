@@ -21,6 +21,7 @@ class PackageOrderTest {
             "io.revtree.align",
             "io.revtree.diff3",
             "values and faults",
+            "io.revtree.status",
             "io.revtree.spi",
             "io.revtree.json",
             "io.revtree.wire",

@@ -1,0 +1,134 @@
+package io.revtree.status;
+
+import io.revtree.ReconcilerException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reconcilers of one tree, in whichever process they run. Answers compare the records in the store with the newest state of the
+ * branch, so they are also right while no instance is running. Thread-safe.
+ *
+ * <p>Every method that takes a name throws {@link ReconcilerException} if there is no reconciler with it.
+ */
+public interface Reconcilers {
+
+    /**
+     * Returns the status of each reconciler.
+     *
+     * @return the reconcilers by name; none for a tree of format version 1
+     */
+    List<ReconcilerStatus> list();
+
+    /**
+     * Returns the status of one reconciler. The cost follows the number of targets that are not applied.
+     *
+     * @param name the name of the reconciler
+     * @return its status
+     */
+    ReconcilerStatus status(String name);
+
+    /**
+     * Returns one page of targets, ordered by the UTF-8 bytes of their paths.
+     *
+     * @param name the name of the reconciler
+     * @param query the targets to return
+     * @return the targets, also removed ones whose call has not succeeded yet
+     */
+    List<TargetStatus> targets(String name, TargetQuery query);
+
+    /**
+     * Returns the status of one target.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a node
+     * @return the status; null if the node is not a target
+     */
+    @Nullable
+    TargetStatus target(String name, String path);
+
+    /**
+     * Returns the difference between the applied state of a target and the newest one. Secrets are sealed.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a target
+     * @return the difference, which is empty for an applied target
+     * @throws ReconcilerException if the node is not a target
+     */
+    Unsent unsent(String name, String path);
+
+    /**
+     * Returns how far commits have arrived.
+     *
+     * @param name the name of the reconciler
+     * @param revisions branches, tags or ids of commits
+     * @return one answer for each revision, in the same order
+     * @throws io.revtree.RevisionNotFoundException if a revision does not exist
+     */
+    List<Arrival> arrivals(String name, List<String> revisions);
+
+    /**
+     * Waits until every target has been applied from a commit or a later one, or needs no call for it.
+     *
+     * @param name the name of the reconciler
+     * @param revision a branch, a tag or the id of a commit; it is resolved once
+     * @param timeout the longest wait
+     * @return the last answer, which {@link Arrival#isComplete is complete} unless the time ran out or the commit is not on the branch
+     * @throws InterruptedException if the thread is interrupted
+     */
+    default Arrival await(String name, String revision, Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        Arrival arrival = arrivals(name, List.of(revision)).get(0);
+        for (long pauseMillis = 10; arrival.isOnBranch() && !arrival.isComplete(); ) {
+            long leftMillis = TimeUnit.MILLISECONDS.convert(timeout.minusNanos(System.nanoTime() - began));
+            if (leftMillis <= 0) {
+                break;
+            }
+            Thread.sleep(Math.min(pauseMillis, leftMillis));
+            pauseMillis = Math.min(2 * pauseMillis, 500);
+            arrival = arrivals(name, List.of(arrival.commit().toString())).get(0);
+        }
+        return arrival;
+    }
+
+    /**
+     * Makes one target due at once, also one that is applied or has failed permanently.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a target
+     * @throws ReconcilerException if the node is not a target
+     */
+    void retry(String name, String path);
+
+    /**
+     * Makes all targets that have failed or drifted due at once.
+     *
+     * @param name the name of the reconciler
+     * @return the number of these targets
+     */
+    long retryAll(String name);
+
+    /**
+     * Stops new calls until {@link #resume}. Open calls go on.
+     *
+     * @param name the name of the reconciler
+     * @param author who pauses it, for the status
+     */
+    void pause(String name, String author);
+
+    /**
+     * Ends a pause, also that of a brake. The targets that engaged the brake do not count for it again.
+     *
+     * @param name the name of the reconciler
+     */
+    void resume(String name);
+
+    /**
+     * Deletes all records of a reconciler. The next one with this name calls every target, and knows of no removed one.
+     *
+     * @param name the name of the reconciler
+     * @throws ReconcilerException if an instance is running
+     */
+    void forget(String name);
+}
