@@ -78,7 +78,7 @@ final class Faults {
         if (random.nextDouble() < rates.down()) {
             downUntil = scheduler.now() + random.nextLong(DOWN_NANOS_MAX);
         }
-        return rates.down() > 0 && scheduler.now() < downUntil;
+        return (rates.down() > 0 && scheduler.now() < downUntil) || process.isCutOff();
     }
 
     /** Lets others act before the next step of a call. The process may die meanwhile. */

@@ -126,11 +126,16 @@ final class Scheduler {
         pass(current);
     }
 
-    /** Waits for a while. */
+    /** Waits for a while, also if the thread is interrupted. */
     void rest(long nanos) {
         long until = nowNanos + nanos;
+        boolean interrupted = false;
         while (nowNanos < until) {
+            interrupted |= Thread.interrupted();
             current().rest(until - nowNanos);
+        }
+        if (interrupted) {
+            current().interrupt();
         }
     }
 

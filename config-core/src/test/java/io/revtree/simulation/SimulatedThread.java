@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Thread that runs only while it holds the baton of its {@link Scheduler}. */
 final class SimulatedThread extends SimulationThread {
 
+    /** Keeps the end of a wait without a limit from overflowing. */
+    private static final long REST_NANOS_MAX = Long.MAX_VALUE / 4;
+
     final @Nullable SimulatedProcess process;
     private final Scheduler scheduler;
     private final Runnable work;
@@ -53,9 +56,20 @@ final class SimulatedThread extends SimulationThread {
     }
 
     void awaitBaton() {
+        boolean interrupted = false;
         while (!scheduler.isRunning(this)) {
             LockSupport.park(this);
+            interrupted |= Thread.interrupted(); // or else the next park would return at once
         }
+        if (interrupted) {
+            super.interrupt();
+        }
+    }
+
+    @Override
+    public void interrupt() {
+        super.interrupt();
+        goOn();
     }
 
     /** Threads of a dead process do nothing more. */
@@ -66,7 +80,7 @@ final class SimulatedThread extends SimulationThread {
     }
 
     long restsUntil() {
-        return restsUntil;
+        return process == null ? restsUntil : Math.max(restsUntil, process.stalledUntil());
     }
 
     void goOn() {
@@ -75,7 +89,7 @@ final class SimulatedThread extends SimulationThread {
 
     @Override
     protected long now() {
-        return scheduler.now();
+        return scheduler.now() + (process == null ? 0 : process.originNanos());
     }
 
     @Override
@@ -85,7 +99,7 @@ final class SimulatedThread extends SimulationThread {
             permit = false;
             return;
         }
-        restsUntil = scheduler.now() + Math.max(0, nanos);
+        restsUntil = scheduler.now() + (isInterrupted() ? 0 : Math.max(0, Math.min(nanos, REST_NANOS_MAX)));
         scheduler.pass(this);
         permit = false;
     }
@@ -99,8 +113,8 @@ final class SimulatedThread extends SimulationThread {
     @Override
     protected void await(Thread other, long nanos) {
         SimulatedThread awaited = (SimulatedThread) other;
-        long until = scheduler.now() + nanos;
-        while (!awaited.ended && scheduler.now() < until) {
+        long until = scheduler.now() + Math.min(nanos, REST_NANOS_MAX);
+        while (!awaited.ended && !isInterrupted() && scheduler.now() < until) {
             awaited.awaiting.add(this);
             rest(until - scheduler.now());
         }

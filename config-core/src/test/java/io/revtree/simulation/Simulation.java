@@ -2,8 +2,8 @@ package io.revtree.simulation;
 
 import io.revtree.ConfigRoot;
 import io.revtree.histories.Journal;
+import io.revtree.simulation.EditingProcess.Budget;
 import io.revtree.simulation.Faults.CurrentRates;
-import io.revtree.simulation.SimulatedProcess.Budget;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreLimits;
 import io.revtree.thread.SystemCalls;
@@ -42,7 +42,7 @@ final class Simulation {
     private final SimulatedState state;
     private final Journal journal = new Journal();
     private final ExpectedRefs expectedRefs = new ExpectedRefs();
-    private final List<SimulatedProcess> alive = new ArrayList<>();
+    private final List<EditingProcess> alive = new ArrayList<>();
 
     Simulation(long seed, Trace trace, Stores stores) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
@@ -82,7 +82,7 @@ final class Simulation {
         scheduler.rest(LATE_NANOS);
         state.land(scheduler.now());
         scheduler.rest(CATCH_UP_NANOS);
-        for (SimulatedProcess process : alive) {
+        for (EditingProcess process : alive) {
             expectedRefs.observed(process.observers());
             if (!process.isDead()) {
                 process.observers().forEach(Observer::caughtUp);
@@ -94,7 +94,7 @@ final class Simulation {
     /** Runs one process after the other. Each lives until it dies or no work is left. */
     private void runSlot(int number, Budget budget) {
         for (int life = 0; life == 0 || !budget.isEmpty(); life++) {
-            SimulatedProcess process = new SimulatedProcess(number + "x" + life, this);
+            EditingProcess process = new EditingProcess(number + "x" + life, this);
             Thread main = process.thread("main", () -> process.live(plan.threads(), budget));
             main.start();
             SystemCalls.await(main, PATIENCE_NANOS);
@@ -107,7 +107,7 @@ final class Simulation {
         }
     }
 
-    private void close(SimulatedProcess process) {
+    private void close(EditingProcess process) {
         Thread end = process.thread("end", () -> {
             ConfigRoot root = process.root();
             if (root != null) {
