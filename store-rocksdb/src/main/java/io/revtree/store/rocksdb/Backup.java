@@ -1,5 +1,6 @@
 package io.revtree.store.rocksdb;
 
+import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.rocksdb.RocksDBException;
 final class Backup {
 
     private static final long CACHE_BYTES = 1L << 20;
+    private static final String LEASES = "leases/";
 
     private final Database database;
 
@@ -36,8 +38,14 @@ final class Backup {
                 StoreFolder copy = new StoreFolder(temporary.path().resolve("store"));
                 checked(database, handles -> handles.checkpoint(copy.path()));
                 copy.writeMarker();
-                try (Database written = new SecondaryDatabase(copy, CACHE_BYTES)) {
+                boolean hasLeases;
+                Database written = new SecondaryDatabase(copy, CACHE_BYTES);
+                try (KvStore store = RocksDbStore.open(written, true)) {
                     checked(written, RocksHandles::verifyChecksums);
+                    hasLeases = !store.listRefs(LEASES).isEmpty();
+                }
+                if (hasLeases) {
+                    removeLeases(copy);
                 }
                 Files.move(copy.path(), folder, StandardCopyOption.ATOMIC_MOVE);
             }
@@ -45,6 +53,15 @@ final class Backup {
         } catch (IOException e) {
             throw new StoreException(
                     "a backup cannot be written to " + folder + ": " + e + "; check the disk and the permissions", e);
+        }
+    }
+
+    /** Deletes the leases of a copy. A reconciler without one is paused, and so does not send an old state to its devices. */
+    private static void removeLeases(StoreFolder copy) {
+        try (KvStore written = RocksDbStore.open(new PrimaryDatabase(copy, CACHE_BYTES), true)) {
+            written.listRefs(LEASES).forEach((ref, value) -> {
+                boolean unused = written.compareAndSetRef(ref, value, null);
+            });
         }
     }
 

@@ -99,6 +99,22 @@ class BackupTest {
     }
 
     @Test
+    @DisplayName("has no leases, so that the reconcilers of a restored store are paused")
+    void hasNoLeases() {
+        try (KvStore open = KvStores.open("rocksdb:" + store)) {
+            SampleCommits.publish(open, "main", 1);
+            assertThat(open.compareAndSetRef("leases/reconciler/push", null, new byte[] {1}))
+                    .isTrue();
+            RocksDbStoreProvider.backup(open, backup);
+            assertThat(open.listRefs("leases/")).hasSize(1);
+        }
+        try (KvStore copy = KvStores.open("rocksdb:" + backup + "?readonly=true")) {
+            assertThat(copy.listRefs("leases/")).isEmpty();
+            assertWhole(copy, 1, 1);
+        }
+    }
+
+    @Test
     @DisplayName("is refused if a table is damaged, and leaves no files behind")
     void isRefusedIfATableIsDamaged() throws Exception {
         try (KvStore open = KvStores.open("rocksdb:" + store)) {
