@@ -18,6 +18,12 @@ module io.revtree {
             io.revtree.service;
     exports io.revtree.align to
             io.revtree.service;
+    exports io.revtree.lease to
+            io.revtree.reconciler;
+    exports io.revtree.ledger to
+            io.revtree.reconciler;
+    exports io.revtree.thread to
+            io.revtree.reconciler;
     exports io.revtree.json to
             io.revtree.server,
             io.revtree.service,

@@ -9,6 +9,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.hooks.Worktree;
 import io.revtree.index.HistoryIndex;
+import io.revtree.ledger.Ledgers;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Settings;
@@ -44,14 +45,15 @@ public class ConfigBranch extends TreeEditor {
 
     private final Repository repository;
     private final HistoryIndex index;
+    private final Ledgers ledgers;
     private final Branch branch;
     private final BranchWatchers watches;
     private final CommitOptions options;
     private final BranchWriter writer;
     private final RetriedTransaction transactions;
 
-    ConfigBranch(Repository repository, HistoryIndex index, Branch branch, BranchWatchers watches) {
-        this(repository, index, branch, watches, CommitOptions.standard());
+    ConfigBranch(Repository repository, HistoryIndex index, Ledgers ledgers, Branch branch, BranchWatchers watches) {
+        this(repository, index, ledgers, branch, watches, CommitOptions.standard());
         if (repository.settings().follow()) {
             watches.follow(branch);
         }
@@ -59,10 +61,16 @@ public class ConfigBranch extends TreeEditor {
 
     /** Creates another view of a branch, which does not follow other processes by itself. */
     ConfigBranch(
-            Repository repository, HistoryIndex index, Branch branch, BranchWatchers watches, CommitOptions options) {
+            Repository repository,
+            HistoryIndex index,
+            Ledgers ledgers,
+            Branch branch,
+            BranchWatchers watches,
+            CommitOptions options) {
         super(options.isStrict());
         this.repository = repository;
         this.index = index;
+        this.ledgers = ledgers;
         this.branch = branch;
         this.watches = watches;
         this.options = options;
@@ -85,7 +93,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public ConfigBranch with(CommitOptions more) {
         checkOpen();
-        return new ConfigBranch(repository, index, branch, watches, more.or(options));
+        return new ConfigBranch(repository, index, ledgers, branch, watches, more.or(options));
     }
 
     /**
@@ -332,7 +340,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public PreparedCommit prepareUpgradeSchema(String message) {
         checkOpen();
-        return writer.schemaUpgrade(message);
+        return writer.schemaUpgrade(message, () -> ledgers.followSchema(name()));
     }
 
     /**

@@ -7,6 +7,8 @@ import io.revtree.gc.Housekeeping;
 import io.revtree.history.CommitObject;
 import io.revtree.index.HistoryIndex;
 import io.revtree.index.SpanSizes;
+import io.revtree.ledger.Ledger;
+import io.revtree.ledger.Ledgers;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.repository.HistorySearch;
 import io.revtree.repository.MetaRef;
@@ -16,6 +18,7 @@ import io.revtree.repository.Tags;
 import io.revtree.repository.TreeCopier;
 import io.revtree.repository.TreeOpener;
 import io.revtree.schema.TreeSchema;
+import io.revtree.status.Reconcilers;
 import io.revtree.store.KvStore;
 import io.revtree.tree.Tree;
 import io.revtree.verify.Verifier;
@@ -45,11 +48,13 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
     private final HistoryIndex index;
+    private final Ledgers ledgers;
     private final Branches branches;
 
-    private ConfigRoot(Repository repository, HistoryIndex index, Branches branches) {
-        super(repository, index, branches.openFirst(), new BranchWatchers(repository));
+    private ConfigRoot(Repository repository, HistoryIndex index, Ledgers ledgers, Branches branches) {
+        super(repository, index, ledgers, branches.openFirst(), new BranchWatchers(repository));
         this.index = index;
+        this.ledgers = ledgers;
         this.branches = branches;
         BranchWatchers watches = watches();
         repository.settings().observer().opened(() -> statistics(repository, watches));
@@ -723,6 +728,15 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Returns the reconcilers of this tree, in whichever process they run: their status, and the means to pause and retry.
+     *
+     * @return the reconcilers
+     */
+    public Reconcilers reconcilers() {
+        return ledgers;
+    }
+
+    /**
      * Returns figures of this root, for monitoring.
      *
      * @return the figures of this moment
@@ -818,7 +832,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     // Each of these refuses a root that is closed, as repository() does.
 
     private RootBranches rootBranches() {
-        return new RootBranches(repository(), index, branches, watches());
+        return new RootBranches(repository(), index, ledgers, branches, watches());
     }
 
     private Tags tagRefs() {
@@ -1128,7 +1142,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
         private ConfigRoot root(Repository repository) {
             HistoryIndex index = new HistoryIndex(repository, spanSizes);
-            return new ConfigRoot(repository, index, new Branches(repository, index));
+            Branches branches = new Branches(repository, index);
+            Ledger.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
+            return new ConfigRoot(repository, index, new Ledgers(repository, branches, views), branches);
         }
 
         private TreeOpener opening() {

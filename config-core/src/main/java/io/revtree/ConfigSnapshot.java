@@ -46,7 +46,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
         this(repository, index, commit, tree, null);
     }
 
-    private ConfigSnapshot(
+    ConfigSnapshot(
             Repository repository, HistoryIndex index, CommitObject commit, Tree tree, @Nullable ReadHooks revealing) {
         this.revealing = revealing;
         this.repository = repository;
@@ -361,7 +361,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
                         index,
                         commit,
                         tree,
-                        new Revealer(
+                        Revealer.withKey(
                                 secrets,
                                 tree.context().rootType(),
                                 repository.settings().keyring(),

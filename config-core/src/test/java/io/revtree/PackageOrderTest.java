@@ -41,6 +41,8 @@ class PackageOrderTest {
             "io.revtree.refs",
             "io.revtree.repository",
             "io.revtree.commit",
+            "io.revtree.lease",
+            "io.revtree.ledger",
             "io.revtree.index",
             "io.revtree.log",
             "io.revtree.write",

@@ -34,6 +34,11 @@ public final class BranchHead {
         return Arrays.equals(value, other);
     }
 
+    /** Returns the number that tells this branch from earlier ones with the same name. */
+    public long birth() {
+        return ref.birth();
+    }
+
     /** Returns the decoded value of the ref. */
     HeadRef ref() {
         return ref;

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,15 @@ public final class SideBranch {
      * @throws CorruptObjectException if the branch is damaged
      */
     public Tree commit(UnaryOperator<Tree> change) {
+        return commit(change, () -> false);
+    }
+
+    /**
+     * Commits as {@link #commit(UnaryOperator)} does.
+     *
+     * @param dropsHistory asked after the change, whether all older states are to become garbage
+     */
+    public Tree commit(UnaryOperator<Tree> change, BooleanSupplier dropsHistory) {
         checkFormat();
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
@@ -103,7 +113,7 @@ public final class SideBranch {
             }
             try {
                 return branchAt(value)
-                        .commit(newInfo(), head -> update(head, change.apply(head.tree())))
+                        .commit(newInfo(), head -> update(head, change.apply(head.tree()), dropsHistory))
                         .next()
                         .tree();
             } catch (RevisionNotFoundException e) {
@@ -135,8 +145,8 @@ public final class SideBranch {
         return known;
     }
 
-    private static BranchUpdate update(BranchHead head, Tree tree) {
-        return head.commit().sequence() + 1 < COMMITS_MAX
+    private static BranchUpdate update(BranchHead head, Tree tree, BooleanSupplier dropsHistory) {
+        return head.commit().sequence() + 1 < COMMITS_MAX && !dropsHistory.getAsBoolean()
                 ? new BranchUpdate.Change(tree)
                 : new BranchUpdate.Restart(tree);
     }

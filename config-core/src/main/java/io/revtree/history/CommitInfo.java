@@ -49,6 +49,11 @@ public record CommitInfo(
         this(transaction, author, message, null, Leniency.NONE, new Sealing(null));
     }
 
+    /** Returns the same description with another transaction. */
+    public CommitInfo in(TransactionId other) {
+        return new CommitInfo(other, author, message, expected, leniency, sealing);
+    }
+
     /**
      * Checks the length of an author.
      *

@@ -64,6 +64,9 @@ public record CommitObject(
     /** First half of the transaction of each side commit: "~revtree" in ASCII. */
     private static final long SIDE_MARK = 0x7e72657674726565L;
 
+    /** First half of the transaction of each upgrade of the schema: "~upgrade" in ASCII. */
+    private static final long UPGRADE_MARK = 0x7e75706772616465L;
+
     /**
      * Link to a distant first-parent ancestor.
      *
@@ -129,6 +132,16 @@ public record CommitObject(
     /** Returns a new transaction for a commit of a side branch. */
     public static TransactionId sideTransaction() {
         return new TransactionId(SIDE_MARK, TransactionId.random().low());
+    }
+
+    /** Returns whether this commit changed only the schema, and the sealing of secrets with it. */
+    public boolean isSchemaUpgrade() {
+        return transaction.high() == UPGRADE_MARK;
+    }
+
+    /** Returns a new transaction for a commit that changes only the schema. */
+    public static TransactionId upgradeTransaction() {
+        return new TransactionId(UPGRADE_MARK, TransactionId.random().low());
     }
 
     /** Returns the commit as the public API shows it. */

@@ -63,21 +63,29 @@ public final class RefListing {
 
     /** Returns the identities of the refs that keep commits. */
     private static Map<String, Object> keeping(RefListing listing) {
-        Map<String, Object> identities = listing.identities();
+        Map<String, Object> identities = listing.identitiesWithSideHeads();
+        SideRefs.DERIVED.forEach(identities::remove); // their readers cope with changes themselves
         identities.remove(CollectionEpochs.REF);
         identities.remove(HistoryCutsRef.REF);
         return identities;
     }
 
     /**
-     * Returns the identity of each ref, whatever commit a branch is at. Derived side branches and queues of writers are left
-     * out, since no other ref depends on them, and their readers cope with changes themselves.
+     * Returns the identity of each ref, whatever commit a branch is at. Side branches, leases and queues of writers are left
+     * out: they change all the time, and no other ref depends on them.
      */
     Map<String, Object> identities() {
+        Map<String, Object> identities = identitiesWithSideHeads();
+        identities.keySet().removeIf(SideRefs::isSideHead);
+        return identities;
+    }
+
+    private Map<String, Object> identitiesWithSideHeads() {
         Map<String, Object> identities = new HashMap<>();
         refs.forEach((ref, value) -> identities.put(ref, identity(ref, value)));
-        SideRefs.DERIVED.forEach(identities::remove);
-        identities.keySet().removeIf(ref -> WriterQueueRef.isQueue(ref, refs.get(ref)));
+        identities
+                .keySet()
+                .removeIf(ref -> ref.startsWith(SideRefs.LEASES) || WriterQueueRef.isQueue(ref, refs.get(ref)));
         return identities;
     }
 

@@ -11,6 +11,12 @@ public final class SideRefs {
     /** Name of the side branch with the index of history. */
     public static final String HISTORY = "~history";
 
+    /** Beginning of the name of the side branch of a reconciler. */
+    public static final String RECONCILER = "~reconciler/";
+
+    /** Prefix of the refs of leases, which lead to no object. */
+    public static final String LEASES = "leases/";
+
     private static final String MARK = "~";
 
     /** Prefix of the refs of side branches. */

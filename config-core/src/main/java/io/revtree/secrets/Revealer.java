@@ -19,23 +19,42 @@ public final class Revealer implements ReadHooks {
 
     private final TreeSecrets secrets;
     private final NodeType root;
-    private final Keyring keyring;
+    private final @Nullable Keyring keyring;
     private final Consumer<Violation> spoiled;
+    private final Consumer<ByteString> revealed;
 
     /**
+     * Creates a revealer that needs keys only for the secrets that it meets.
+     *
      * @param root the type of the root in the tree that is read
      * @param spoiled is told of each secret that stays sealed
-     * @throws SecretException if there are no keys, or they lack that of the schema
+     * @param revealed is told of each plain value
      */
-    public Revealer(TreeSecrets secrets, NodeType root, @Nullable Keyring keyring, Consumer<Violation> spoiled) {
-        if (keyring == null) {
-            throw new SecretException(null, "revealing needs the private key; give the key file, as with --key-file");
-        }
-        keyring.checkOpens(secrets.schema().sealingKey());
+    public Revealer(
+            TreeSecrets secrets,
+            NodeType root,
+            @Nullable Keyring keyring,
+            Consumer<Violation> spoiled,
+            Consumer<ByteString> revealed) {
         this.secrets = secrets;
         this.root = root;
         this.keyring = keyring;
         this.spoiled = spoiled;
+        this.revealed = revealed;
+    }
+
+    /**
+     * Returns a revealer whose keys have that of the schema.
+     *
+     * @throws SecretException if there are no keys, or they lack that one
+     */
+    public static Revealer withKey(
+            TreeSecrets secrets, NodeType root, @Nullable Keyring keyring, Consumer<Violation> spoiled) {
+        if (keyring == null) {
+            throw new SecretException(null, "revealing needs the private key; give the key file, as with --key-file");
+        }
+        keyring.checkOpens(secrets.schema().sealingKey());
+        return new Revealer(secrets, root, keyring, spoiled, plain -> {});
     }
 
     @Override
@@ -54,7 +73,9 @@ public final class Revealer implements ReadHooks {
         ByteString plain = value.isSealed() ? value.revealed(keyring) : value.bytes();
         if (plain == null) {
             spoiled.accept(value.violation(value.whyHidden(keyring)));
+            return value.bytes();
         }
-        return plain == null ? value.bytes() : plain;
+        revealed.accept(plain);
+        return plain;
     }
 }

@@ -51,7 +51,7 @@ public final class TreeDiff {
         nodes(ConfigPath.ROOT, root, from.root(), to.root());
     }
 
-    private static void nodes(ConfigPath path, DiffScope scope, @Nullable Node from, @Nullable Node to) {
+    static void nodes(ConfigPath path, DiffScope scope, @Nullable Node from, @Nullable Node to) {
         try {
             differing(path, scope, from, to);
         } catch (CorruptObjectException e) {

@@ -268,7 +268,7 @@ public final class Verifier {
             if (expiring != null && !expiring.pending()) {
                 expiring.commits().forEach(id -> commits.add(name, id, -1));
             }
-        } else if (!OTHER_REFS.contains(name)) {
+        } else if (!OTHER_REFS.contains(name) && !name.startsWith(SideRefs.LEASES)) {
             var unused = faults.add(null, null, "the ref " + name + " is not one that a tree has");
         }
     }

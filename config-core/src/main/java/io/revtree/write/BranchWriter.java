@@ -84,10 +84,14 @@ public record BranchWriter(
         });
     }
 
-    /** Prepares to replace the stored schema by that of the program. */
-    public PreparedCommit schemaUpgrade(String message) {
+    /**
+     * Prepares to replace the stored schema by that of the program.
+     *
+     * @param landed runs after the commit
+     */
+    public PreparedCommit schemaUpgrade(String message, Runnable landed) {
         Supplier<CommitInfo> choosingKey = () -> {
-            CommitInfo info = infos.apply(message);
+            CommitInfo info = infos.apply(message).in(CommitObject.upgradeTransaction());
             info.sealing().chooseKey();
             return info;
         };
@@ -105,7 +109,10 @@ public record BranchWriter(
                 checkMayCommit();
                 CommitInfo info = choosingKey.get();
                 branch.sealUpgradeAhead(info);
-                return HookedAttempt.commit(branch, info, upgrade, null).outcome();
+                CommitOutcome outcome =
+                        HookedAttempt.commit(branch, info, upgrade, null).outcome();
+                landed.run();
+                return outcome;
             }
         };
     }

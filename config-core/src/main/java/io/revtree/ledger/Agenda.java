@@ -1,0 +1,57 @@
+package io.revtree.ledger;
+
+import io.revtree.history.CommitObject;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The due targets in one committed state of the records, from which the holder of the lease picks its calls. Immutable. */
+public final class Agenda {
+
+    /**
+     * A due target.
+     *
+     * @param hasFailed whether its last call failed
+     * @param nextTry the end of its backoff; null for none
+     * @param openLease the number of the lease under which a call is open; 0 for none
+     * @param openTimeout the time-out of that call
+     */
+    public record Entry(boolean hasFailed, @Nullable Instant nextTry, long openLease, Duration openTimeout) {}
+
+    private final Records records;
+
+    Agenda(Records records) {
+        this.records = records;
+    }
+
+    public boolean isPaused() {
+        return records.header().getPause() != Header.Pause.NONE;
+    }
+
+    /** Returns why the reconciler is paused; null if it is not. */
+    public @Nullable String whyPaused(String name) {
+        return LedgerReport.whyPaused(name, records);
+    }
+
+    /**
+     * Passes on the targets that differ from an earlier agenda, or all for null. The entry is null for a target that needs no call.
+     *
+     * @throws io.revtree.CorruptObjectException if the earlier state has been collected
+     */
+    public void changesSince(@Nullable Agenda earlier, BiConsumer<String, @Nullable Entry> changes) {
+        records.pendingSince(
+                earlier == null ? null : earlier.records,
+                (path, row) -> changes.accept(path, row == null || row.getWaits() ? null : entry(row)));
+    }
+
+    private static Entry entry(Pending row) {
+        return new Entry(
+                !row.getError().isEmpty(),
+                row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
+                row.getOpen().getLease(),
+                Duration.ofMillis(row.getOpen().getTimeoutMillis()));
+    }
+}

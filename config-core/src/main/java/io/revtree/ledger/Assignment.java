@@ -1,0 +1,153 @@
+package io.revtree.ledger;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigView;
+import io.revtree.LimitExceededException;
+import io.revtree.SecretException;
+import io.revtree.Violation;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.repository.Repository;
+import io.revtree.secrets.Revealer;
+import io.revtree.secrets.TreeSecrets;
+import io.revtree.tree.DetachedNode;
+import io.revtree.tree.ReadHooks;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
+public final class Assignment {
+
+    private static final int READS_MAX = 10_000;
+
+    /** Largest target, so that its record fits into one node. */
+    private static final int BYTES_MAX = 24 << 20;
+
+    /**
+     * The place of a call among the others.
+     *
+     * @param number the number for fencing; 0 for an observation
+     * @param attempt the number of the attempt; 0 for an observation
+     * @param isCertain whether the device is known to have the applied state
+     */
+    public record Turn(long number, int attempt, boolean isCertain) {}
+
+    private final Ledger ledger;
+    private final CommitState state;
+    private final String path;
+    private final Turn turn;
+    private final ByteString digest;
+    private final @Nullable ByteString applied;
+    private final Map<String, ByteString> reads = new ConcurrentSkipListMap<>();
+
+    private volatile ByteString content = ByteString.EMPTY;
+
+    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Turn turn) {
+        this.ledger = ledger;
+        this.state = state;
+        this.path = path;
+        this.turn = turn;
+        this.digest = state.digest(path);
+        this.applied = last != null && last.hasApplied() ? last.getApplied().getState() : null;
+    }
+
+    public String path() {
+        return path;
+    }
+
+    public Turn turn() {
+        return turn;
+    }
+
+    public CommitId commit() {
+        return new CommitId(state.commit().id());
+    }
+
+    public boolean isRemoved() {
+        return digest.isEmpty();
+    }
+
+    /**
+     * Reads the target, which must precede a success.
+     *
+     * @param revealed gets each plain secret; null to leave them sealed
+     * @return the node with everything below it; null for a removed target
+     * @throws SecretException if a secret cannot be revealed
+     */
+    public @Nullable Message readWanted(@Nullable Consumer<ByteString> revealed) {
+        if (isRemoved()) {
+            return null;
+        }
+        ConfigPath at = ConfigPath.parse(path);
+        Message sealed = state.tree().read(at, -1);
+        if (sealed.getSerializedSize() > BYTES_MAX) {
+            throw new LimitExceededException(
+                    path, "a target has at most " + BYTES_MAX + " bytes; use a pattern for the nodes below it");
+        }
+        content = sealed.toByteString();
+        ReadHooks revealer = revealer(revealed, Assignment::refuse);
+        return revealer == null ? sealed : state.tree().read(at, -1, revealer);
+    }
+
+    /** Returns the applied state, or null. A secret of a lost key stays sealed: otherwise no later state could be applied either. */
+    public @Nullable Message readApplied(@Nullable Consumer<ByteString> revealed) {
+        boolean hasKeys = ledger.repository().settings().keyring() != null;
+        return applied == null
+                ? null
+                : new DetachedNode(state.tree(), ConfigPath.parse(path), applied)
+                        .read(revealer(revealed, hasKeys ? spoiled -> {} : Assignment::refuse));
+    }
+
+    /** Returns the tree at the commit, whose reads are not recorded by themselves. */
+    public ConfigView view(@Nullable Consumer<ByteString> revealed) {
+        return ledger.views().of(state.commit(), state.tree(), revealer(revealed, Assignment::refuse));
+    }
+
+    private @Nullable ReadHooks revealer(@Nullable Consumer<ByteString> revealed, Consumer<Violation> spoiled) {
+        Repository repository = ledger.repository();
+        TreeSecrets secrets = repository.secrets().of(state.commit().schema());
+        return revealed == null || secrets == null
+                ? null
+                : new Revealer(
+                        secrets,
+                        state.tree().context().rootType(),
+                        repository.settings().keyring(),
+                        spoiled,
+                        revealed);
+    }
+
+    private static void refuse(Violation spoiled) {
+        throw new SecretException(spoiled.path(), spoiled.field() + " " + spoiled.message());
+    }
+
+    /** Records a read. The call must not succeed if this throws. */
+    public void record(Read given) {
+        Read read = given.canonical(state.tree());
+        if (reads.size() >= READS_MAX && !reads.containsKey(read.text())) {
+            throw new LimitExceededException(
+                    path, "a call makes at most " + READS_MAX + " different reads; list their container instead");
+        }
+        reads.put(read.text(), state.digest(read));
+    }
+
+    CommitState state() {
+        return state;
+    }
+
+    ByteString content() {
+        return content;
+    }
+
+    /** Returns the digests of all that the call was given and has read. */
+    Result.Builder digests() {
+        Result.Builder result = Result.newBuilder().setDigest(digest);
+        reads.forEach((read, value) ->
+                result.addReads(ReadDigest.newBuilder().setRead(read).setDigest(value)));
+        return result;
+    }
+}

@@ -1,0 +1,193 @@
+package io.revtree.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.FaultKind;
+import io.revtree.PrunedRevisionException;
+import io.revtree.ReconcilerException;
+import io.revtree.history.CommitObject;
+import io.revtree.ledger.LedgerProtos.Cursor;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
+import io.revtree.repository.Repository;
+import io.revtree.store.BlobId;
+import io.revtree.tree.TreeDiff;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The comparison of a reconciler's records with the head of its branch, which decides what is due. For one use by one thread.
+ *
+ * <p>The records are true for one commit, the <em>cursor</em>: a target that is not pending has there the digests of its last
+ * successful call. So only the difference from the cursor to the head needs a look. All targets are compared if the cursor is gone
+ * or the schema has changed. Any process may do this, in a transaction or only in memory.
+ */
+final class Comparison {
+
+    private final Repository repository;
+    private final Records records;
+    private final Timeline timeline;
+    private final CommitState head;
+    private final Cursor cursor;
+    private final Resealer resealer;
+
+    private final boolean continues;
+
+    Comparison(Repository repository, Records records, CommitState head) {
+        this.repository = repository;
+        this.records = records;
+        this.timeline = new Timeline(repository, head);
+        this.head = head;
+        this.cursor = records.header().getCursor();
+        this.continues = head.continues(cursor);
+        this.resealer = new Resealer(repository, timeline);
+    }
+
+    CommitState head() {
+        return head;
+    }
+
+    Resealer resealer() {
+        return resealer;
+    }
+
+    /** Moves the cursor to the head. */
+    void run() {
+        CommitObject commit = head.commit();
+        Cursor next = Cursor.newBuilder()
+                .setCommit(bytes(commit.id()))
+                .setSequence(commit.sequence())
+                .setSchema(bytes(commit.schema()))
+                .setBirth(head.birth())
+                .build();
+        TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
+        pattern.check(head.tree());
+        if (next.equals(cursor)) {
+            return;
+        }
+        if (!continues) {
+            records.pending()
+                    .forEach(row -> records.putPending(
+                            Records.path(row), row.toBuilder().setSince(0)));
+        }
+        boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
+        Set<String> affected = keepsSchema ? affected(pattern) : null;
+        if (affected == null) {
+            compareAll(pattern, keepsSchema);
+        } else {
+            affected.forEach(path -> compare(path, head.digest(path), records.result(path)));
+        }
+        records.header().setCursor(next);
+    }
+
+    /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */
+    private @Nullable Set<String> affected(TargetPattern pattern) {
+        try {
+            CommitObject commit =
+                    repository.commits().find(BlobId.of(cursor.getCommit().toByteArray(), 0));
+            if (commit == null) {
+                return null;
+            }
+            CommitState before = head.ancestor(repository, commit);
+            Set<String> targets = new HashSet<>();
+            pattern.differing(before.tree(), head.tree(), targets::add);
+            Set<Read> reads = new HashSet<>();
+            TreeDiff.between(before.tree(), head.tree(), ReadScope.ofRoot(records, reads::add));
+            reads.stream()
+                    .filter(read -> !before.digest(read).equals(head.digest(read)))
+                    .forEach(read -> records.readersOf(read).forEach(targets::add));
+            return targets;
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return null;
+        }
+    }
+
+    /** Reads each tree from end to end, which lets it read ahead. */
+    private void compareAll(TargetPattern pattern, boolean keepsSchema) {
+        Map<String, ByteString> digests = new LinkedHashMap<>();
+        records.pending().forEach(row -> digests.put(Records.path(row), Read.ABSENT));
+        pattern.differing(head.tree().emptied(), head.tree(), path -> digests.put(path, head.digest(path)));
+        records.results().forEach(stored -> {
+            String path = Records.path(stored);
+            ByteString digest = digests.remove(path);
+            if (digest == null || digest.isEmpty()) {
+                checkIsGone(path);
+            }
+            Result.Builder result = stored.toBuilder();
+            if (!keepsSchema && continues) {
+                resealer.translateDigests(path, result, cursor.getSequence());
+            }
+            compare(path, digest == null ? Read.ABSENT : digest, result);
+            if (!keepsSchema) {
+                resealer.sealCopy(path, result, records.pending(path) == null);
+                records.putResult(path, result);
+            }
+        });
+        digests.forEach((path, digest) -> compare(path, digest, null));
+    }
+
+    /** A renamed field or enum value must not wipe a device. */
+    private void checkIsGone(String path) {
+        ConfigPath spelled = head.tree().spelled(ConfigPath.parse(path));
+        if (!spelled.toString().equals(path)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the target " + path + " is renamed to " + spelled
+                            + "; stop the reconciler, forget it with revtree reconcile --forget, and start it again");
+        }
+    }
+
+    private void compare(String path, ByteString digest, @Nullable ResultOrBuilder last) {
+        boolean isSame = head.isSameFor(digest, last);
+        Pending old = records.pending(path);
+        if (isSame && (old == null || !old.getUncertain())) {
+            records.putPending(path, null);
+            return;
+        }
+        Pending.Builder pending = old == null ? Pending.newBuilder() : old.toBuilder();
+        if (!isSame && (old == null || old.getDrifted())) {
+            dueSince(pending, path, last, continues ? cursor.getSequence() + 1 : 0);
+        }
+        if (!isSame && !pending.hasOpen()) {
+            dueAtOnce(pending);
+        }
+        records.putPending(path, setRemoved(pending, digest.isEmpty()));
+    }
+
+    /**
+     * Notes the first commit that a target needs a call for.
+     *
+     * @param lowest the first sequence at which the target can differ from its last call; 0 if that is unknown
+     */
+    void dueSince(Pending.Builder pending, String path, @Nullable ResultOrBuilder last, long lowest) {
+        if (lowest == 0) {
+            pending.setSince(0).setSinceTime(repository.now());
+        } else {
+            Timeline.Point first = timeline.firstWith(lowest, state -> !state.isSameFor(path, last));
+            pending.setSince(first.sequence()).setSinceTime(first.time());
+        }
+    }
+
+    /** Ends a backoff, and the wait after a permanent failure or drift. */
+    static Pending.Builder dueAtOnce(Pending.Builder pending) {
+        if (pending.getDrifted()) {
+            pending.clearError();
+        }
+        return pending.clearAttempts().clearNextTry().clearWaits().clearDrifted();
+    }
+
+    static Pending.Builder setRemoved(Pending.Builder pending, boolean isRemoved) {
+        return isRemoved == pending.getRemoved()
+                ? pending
+                : pending.setRemoved(isRemoved).setCountsAsRemoval(isRemoved);
+    }
+
+    static ByteString bytes(BlobId id) {
+        return ByteString.copyFrom(id.toBytes());
+    }
+}

@@ -1,0 +1,251 @@
+package io.revtree.ledger;
+
+import io.revtree.ConfigView;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.Registration;
+import io.revtree.commit.Branch;
+import io.revtree.commit.BranchHead;
+import io.revtree.commit.BranchListener;
+import io.revtree.commit.Branches;
+import io.revtree.commit.SideBranch;
+import io.revtree.history.CommitObject;
+import io.revtree.lease.LeaseRef;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.refs.HeadRef;
+import io.revtree.refs.SideRefs;
+import io.revtree.repository.Repository;
+import io.revtree.tree.ReadHooks;
+import io.revtree.tree.Tree;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The records of one reconciler in the store: its side branch and its lease. Thread-safe. */
+public final class Ledger {
+
+    /** Function that makes the public view of a commit, which is a class of a higher package. */
+    @FunctionalInterface
+    public interface Views {
+        ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
+    }
+
+    private final Repository repository;
+    private final Branches branches;
+    private final Views views;
+    private final String name;
+    private final String pattern;
+    private final String branchName;
+    private final SideBranch side;
+
+    /** Kept for its digests. */
+    private volatile @Nullable CommitState newest;
+
+    Ledger(Repository repository, Branches branches, Views views, String name, String pattern, String branch) {
+        this.repository = repository;
+        this.branches = branches;
+        this.views = views;
+        this.name = name;
+        this.pattern = pattern;
+        this.branchName = branch;
+        this.side = sideBranch(repository, name);
+    }
+
+    static SideBranch sideBranch(Repository repository, String name) {
+        return new SideBranch(repository, SideRefs.RECONCILER + name, Header.getDefaultInstance());
+    }
+
+    static LeaseRef lease(Repository repository, String name) {
+        return new LeaseRef(
+                repository.store(), "reconciler/" + name, repository.settings().clock());
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns a new watcher of the lease. */
+    public LeaseRef lease() {
+        return lease(repository, name);
+    }
+
+    public Clock clock() {
+        return repository.settings().clock();
+    }
+
+    public Duration pollInterval() {
+        return repository.settings().pollInterval();
+    }
+
+    public boolean isClosed() {
+        return repository.isClosed();
+    }
+
+    /** Registers an action that runs when the root is closed. */
+    public Registration onClose(Runnable action) {
+        return repository.onClose(action);
+    }
+
+    /**
+     * Creates the lease and then the records, unless they exist. A copy of a tree has no leases, so records without one are those of a
+     * copy: they do not tell what the devices have.
+     */
+    public void register() {
+        Tree stored = side.read();
+        long number = stored == null ? 0 : new Records(stored).header().getLease();
+        if (lease().read() == null) {
+            if (stored != null) {
+                commit(records -> {
+                    // The number tells whether another process has done this meanwhile.
+                    if (records.isRegistered() && records.header().getLease() == number) {
+                        markAsCopy(records, repository.now());
+                        records.header().setLease(number + 1);
+                    }
+                });
+            }
+            lease().create(number + 1);
+        }
+        commit(records -> {
+            if (!records.isRegistered()) {
+                records.header().setPattern(pattern).setBranch(branchName).setCollected(repository.now());
+            }
+            checkIsOwn(records);
+        });
+    }
+
+    static void markAsCopy(Records records, long now) {
+        records.header().setPause(Header.Pause.COPY).clearPausedBy();
+        Stream.concat(records.pending().map(Records::path), records.results().map(Records::path))
+                .forEach(path -> {
+                    Pending old = records.pending(path);
+                    Pending.Builder due =
+                            Pending.newBuilder().setUncertain(true).setSinceTime(now);
+                    records.putPending(path, Comparison.setRemoved(due, old != null && old.getRemoved()));
+                });
+    }
+
+    private void checkIsOwn(Records records) {
+        Header.Builder header = records.header();
+        if (!records.isRegistered()) {
+            throw new ReconcilerException(FaultKind.NOT_FOUND, "the reconciler " + name + " was forgotten");
+        }
+        if (!header.getPattern().equals(pattern) || !header.getBranch().equals(branchName)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the reconciler " + name + " has the pattern " + header.getPattern() + " on the branch "
+                            + header.getBranch() + ", not " + pattern + " on " + branchName
+                            + "; choose another name, or delete its records with revtree reconcile --forget " + name);
+        }
+    }
+
+    /** Registers a callback for signs that the branch or the records have changed. It must be quick. */
+    public Registration onChange(Runnable callback) {
+        Branch branch = branches.open(branchName);
+        var ofRecords =
+                repository.store().watchRefs(HeadRef.PREFIX + SideRefs.RECONCILER + name, hint -> callback.run());
+        Registration ofOthers;
+        try {
+            ofOthers = branch.onHinted(callback);
+        } catch (RuntimeException e) {
+            ofRecords.close();
+            throw e;
+        }
+        Registration own = branch.onMoved(new BranchListener() {
+            @Override
+            public void landed(BranchHead head) {}
+
+            @Override
+            public void moved() {
+                callback.run();
+            }
+        });
+        return () -> {
+            own.close();
+            ofOthers.close();
+            ofRecords.close();
+        };
+    }
+
+    /**
+     * Compares the records with the head of the branch in the store, and edits them, in one transaction.
+     *
+     * @param savesCursor whether to commit even if only the cursor moves
+     * @param edits may run several times; the last run is the one that counts
+     * @return the due targets after the transaction
+     * @throws ReconcilerException if the records are gone, or belong to another reconciler now
+     */
+    public Agenda edit(boolean savesCursor, Consumer<LedgerEdit> edits) {
+        repository.checkOpen();
+        BranchHead fresh = refresh();
+        AtomicBoolean hasSealed = new AtomicBoolean();
+        Tree committed = side.commit(
+                tree -> {
+                    Records records = new Records(tree);
+                    checkIsOwn(records);
+                    if (savesCursor) {
+                        records.saveCursor();
+                    }
+                    Comparison comparison = compare(records, fresh);
+                    edits.accept(new LedgerEdit(this, records, comparison));
+                    hasSealed.set(comparison.resealer().hasSealed());
+                    return records.toTree();
+                },
+                hasSealed::get);
+        return new Agenda(new Records(committed));
+    }
+
+    /** Edits the records without a look at the branch, which may be gone. */
+    void commit(Consumer<Records> edits) {
+        Tree unused = side.commit(tree -> {
+            Records records = new Records(tree);
+            edits.accept(records);
+            return records.toTree();
+        });
+    }
+
+    /** Reads the head of the branch from the store. */
+    BranchHead refresh() {
+        return branches.open(branchName).refresh();
+    }
+
+    /** Moves the cursor of records to a head, or to a newer one if the records are ahead of it. */
+    Comparison compare(Records records, BranchHead head) {
+        CommitState state = stateOf(head);
+        if (records.header().hasCursor() && !state.continues(records.header().getCursor())) {
+            state = stateOf(refresh());
+        }
+        Comparison comparison = new Comparison(repository, records, state);
+        comparison.run();
+        return comparison;
+    }
+
+    private CommitState stateOf(BranchHead head) {
+        CommitState state = newest;
+        if (state == null || !state.commit().id().equals(head.commit().id()) || state.birth() != head.birth()) {
+            state = new CommitState(head.commit(), head.tree(), head.birth());
+            newest = state;
+        }
+        return state;
+    }
+
+    boolean isFor(Records records) {
+        return records.header().getPattern().equals(pattern)
+                && records.header().getBranch().equals(branchName);
+    }
+
+    String branch() {
+        return branchName;
+    }
+
+    Repository repository() {
+        return repository;
+    }
+
+    Views views() {
+        return views;
+    }
+}

@@ -1,0 +1,271 @@
+package io.revtree.ledger;
+
+import io.revtree.history.CommitObject;
+import io.revtree.ledger.LedgerProtos.Applied;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.OpenCall;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One transaction on the records of a reconciler, whose cursor is at the head. These are all steps in the life of a target. Each of
+ * them may be repeated, because a transaction whose answer was lost runs again. Not thread-safe.
+ */
+public final class LedgerEdit {
+
+    private static final int MASS_REMOVAL_TARGETS_MIN = 10;
+    private static final long COLLECTION_MICROS = TimeUnit.HOURS.toMicros(1);
+
+    /** Number of calls after which garbage is collected before the hour is over. */
+    private static final long COLLECTION_CALLS = 200_000;
+
+    private final Ledger ledger;
+    private final Records records;
+    private final Comparison comparison;
+    private final Header.Builder header;
+    private final CommitState head;
+    private final long now;
+
+    LedgerEdit(Ledger ledger, Records records, Comparison comparison) {
+        this.ledger = ledger;
+        this.records = records;
+        this.comparison = comparison;
+        this.header = records.header();
+        this.head = comparison.head();
+        this.now = ledger.repository().now();
+    }
+
+    /** Lets the holder of a lease begin calls, unless one with a higher number did; returns the number that is recorded now. */
+    public long claim(long lease) {
+        if (lease > header.getLease()) {
+            header.setLease(lease).setCall(Math.max(header.getCall(), now));
+        }
+        return header.getLease();
+    }
+
+    /** Pauses the reconciler if too many targets have failed, or are about to be removed. */
+    public void brake(long failuresMax, boolean allowsMassRemoval) {
+        if (header.getPause() != Header.Pause.NONE) {
+            return;
+        }
+        long targets = records.resultCount();
+        if (!allowsMassRemoval && targets >= MASS_REMOVAL_TARGETS_MIN && 2 * header.getRemovals() > targets) {
+            header.setPause(Header.Pause.REMOVALS);
+        } else if (header.getFailures() >= failuresMax) {
+            header.setPause(Header.Pause.FAILURES);
+        }
+    }
+
+    /** Records that a call begins; returns null if the target is not due any more, or the reconciler is paused. */
+    public @Nullable Assignment begin(String path, Duration timeout) {
+        Pending old = records.pending(path);
+        if (old == null || old.getWaits() || header.getPause() != Header.Pause.NONE) {
+            return null;
+        }
+        long number = header.getCall() + 1;
+        header.setCall(number).setUncollected(header.getUncollected() + 1);
+        OpenCall.Builder call = OpenCall.newBuilder()
+                .setNumber(number)
+                .setLease(header.getLease())
+                .setTimeoutMillis(timeout.toMillis());
+        records.putPending(
+                path,
+                old.toBuilder()
+                        .setOpen(call)
+                        .setUncertain(true)
+                        .setAttempts(old.getAttempts() + 1)
+                        .clearNextTry()
+                        .clearCountsAsRemoval());
+        Result last = records.result(path);
+        boolean isCertain = last != null && !old.getUncertain();
+        return new Assignment(ledger, head, path, last, new Assignment.Turn(number, old.getAttempts() + 1, isCertain));
+    }
+
+    /** Records a success for the state that the call was given. The target stays due if the head has another one. */
+    public void succeeded(Assignment call) {
+        Pending old = openFor(call);
+        if (old == null) {
+            return;
+        }
+        String path = call.path();
+        Result.Builder result = null;
+        if (!call.isRemoved()) {
+            result = digests(call)
+                    .setApplied(Applied.newBuilder()
+                            .setState(call.content())
+                            .setCommit(Comparison.bytes(call.state().commit().id()))
+                            .setTime(now));
+        }
+        boolean isSame = head.isSameFor(path, result);
+        if (result != null && hasOtherSchema(call)) {
+            comparison.resealer().sealCopy(path, result, isSame);
+        }
+        records.putResult(path, result);
+
+        Pending.Builder pending =
+                Pending.newBuilder().setRemoved(old.getRemoved()).setCountsAsRemoval(old.getCountsAsRemoval());
+        if (old.getOpen().getAgain()) {
+            pending.setUncertain(true).setSince(old.getSince()).setSinceTime(old.getSinceTime());
+        } else if (!isSame) {
+            comparison.dueSince(pending, path, result, firstAfter(call));
+        }
+        records.putPending(path, isSame && !pending.getUncertain() ? null : pending);
+    }
+
+    /**
+     * Records a failure. The target is due at once if it has changed since the call began.
+     *
+     * @param backoff the time until the next call; null for a permanent failure
+     */
+    public void failed(Assignment call, String error, @Nullable Duration backoff) {
+        Pending old = openFor(call);
+        if (old == null) {
+            return;
+        }
+        Result.Builder result = digests(call);
+        Result last = records.result(call.path());
+        if (last != null && last.hasApplied()) {
+            result.setApplied(last.getApplied());
+        }
+        Pending.Builder pending = withError(old, error).clearOpen();
+        if (old.getOpen().getAgain() || !head.isSameFor(call.path(), result)) {
+            Comparison.dueAtOnce(pending);
+        } else if (backoff == null) {
+            pending.setWaits(true);
+        } else {
+            pending.setNextTry(now + TimeUnit.MICROSECONDS.convert(backoff));
+        }
+        records.putResult(call.path(), result);
+        records.putPending(call.path(), pending);
+    }
+
+    /** Records the error of a call that is past its time-out, and has not ended. */
+    public void overdue(Assignment call, String error) {
+        Pending old = openFor(call);
+        if (old != null) {
+            records.putPending(call.path(), withError(old, error));
+        }
+    }
+
+    /** Makes the target of a call due again whose result does not count: it may have overwritten what a later call applied. */
+    public void abandoned(Assignment call) {
+        Pending own = openFor(call);
+        if (own != null) {
+            records.putPending(call.path(), own.toBuilder().clearOpen());
+        }
+        makeDue(call.path());
+    }
+
+    /** Returns assignments for observing the next applied or drifted targets after a path, which may be empty. */
+    public List<Assignment> observations(String after, int limit, Predicate<String> isBusy) {
+        if (header.getPause() != Header.Pause.NONE) {
+            return List.of();
+        }
+        return records.results("", after)
+                .filter(row -> isObservable(Records.path(row)) && !isBusy.test(Records.path(row)))
+                .limit(limit)
+                .map(row -> new Assignment(ledger, head, Records.path(row), row, new Assignment.Turn(0, 0, false)))
+                .toList();
+    }
+
+    /**
+     * Records what an observation found, unless the target has become due meanwhile.
+     *
+     * @param drift the difference; null for none
+     */
+    public void observed(String path, @Nullable String drift, boolean repairs) {
+        if (!isObservable(path) || records.result(path) == null) {
+            return;
+        }
+        if (drift == null) {
+            records.putPending(path, null);
+        } else if (repairs) {
+            makeDue(path);
+        } else {
+            records.putPending(
+                    path, uncertain(path).setWaits(true).setDrifted(true).setError(drift));
+        }
+    }
+
+    /** Returns whether garbage is to be collected now, and notes that. An idle reconciler leaves none. */
+    public boolean beginsCollection() {
+        boolean isDue = Math.abs(now - header.getCollected()) >= COLLECTION_MICROS
+                || header.getUncollected() >= COLLECTION_CALLS;
+        if (!isDue || !records.isEdited()) {
+            return false;
+        }
+        header.setCollected(now).clearUncollected();
+        return true;
+    }
+
+    /** Makes a target due at once, whatever the tree does next and however its open call ends. */
+    void makeDue(String path) {
+        Pending.Builder pending = Comparison.dueAtOnce(uncertain(path));
+        if (pending.hasOpen()) {
+            pending.getOpenBuilder().setAgain(true);
+        }
+        records.putPending(path, pending);
+    }
+
+    Records records() {
+        return records;
+    }
+
+    CommitState head() {
+        return head;
+    }
+
+    private Pending.Builder uncertain(String path) {
+        Pending old = records.pending(path);
+        Pending.Builder pending = old != null
+                ? old.toBuilder()
+                : Pending.newBuilder()
+                        .setSince(head.commit().sequence())
+                        .setSinceTime(now)
+                        .setRemoved(head.digest(path).isEmpty());
+        return pending.setUncertain(true);
+    }
+
+    private boolean isObservable(String path) {
+        Pending pending = records.pending(path);
+        return pending == null || pending.getDrifted();
+    }
+
+    /** Returns the target of a call; null if the call is recorded already, or a later one has begun. */
+    private @Nullable Pending openFor(Assignment call) {
+        Pending pending = records.pending(call.path());
+        return pending != null && pending.getOpen().getNumber() == call.turn().number() ? pending : null;
+    }
+
+    private static Pending.Builder withError(Pending old, String error) {
+        return old.toBuilder()
+                .setError(error)
+                .setCountsAsFailure(old.getCountsAsFailure() || old.getError().isEmpty());
+    }
+
+    private Result.Builder digests(Assignment call) {
+        Result.Builder result = call.digests();
+        if (hasOtherSchema(call) && firstAfter(call) > 0) {
+            comparison
+                    .resealer()
+                    .translateDigests(call.path(), result, call.state().commit().sequence());
+        }
+        return result;
+    }
+
+    private boolean hasOtherSchema(Assignment call) {
+        return !Objects.equals(call.state().commit().schema(), head.commit().schema());
+    }
+
+    /** Returns the sequence after that of a call's commit; 0 if the head does not descend from that commit. */
+    private long firstAfter(Assignment call) {
+        CommitObject given = call.state().commit();
+        return call.state().birth() == head.birth() ? given.sequence() + 1 : 0;
+    }
+}

@@ -1,0 +1,230 @@
+package io.revtree.ledger;
+
+import io.revtree.CommitId;
+import io.revtree.ConfigPath;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.history.CommitObject;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.repository.Repository;
+import io.revtree.status.Arrival;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import io.revtree.status.TargetStatus.State;
+import io.revtree.status.Unsent;
+import io.revtree.store.BlobId;
+import io.revtree.tree.DetachedNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The answers for operators from the records of one reconciler, after they were compared with a head in memory. Thread-safe. */
+final class LedgerReport {
+
+    private final String name;
+    private final Records records;
+    private final @Nullable CommitState head;
+    private final @Nullable String problem;
+
+    private volatile @Nullable Totals totals;
+
+    /** The sums over all pending targets. The lists have the first commit that each due or failing target needs. */
+    private record Totals(long targets, long drifted, long oldest, List<Long> due, List<Long> failing) {}
+
+    /** Takes records that are not edited any more, and either their head or the reason why there is none. */
+    LedgerReport(String name, Records records, @Nullable CommitState head, @Nullable String problem) {
+        this.name = name;
+        this.records = records;
+        this.head = head;
+        this.problem = problem;
+    }
+
+    ReconcilerStatus status(@Nullable String instance, @Nullable Instant lastSeen) {
+        Totals sums = totals();
+        return new ReconcilerStatus(
+                name,
+                records.header().getPattern(),
+                records.header().getBranch(),
+                head == null ? null : new CommitId(head.commit().id()),
+                sums.targets,
+                sums.due.size(),
+                sums.failing.size(),
+                sums.drifted,
+                sums.due.isEmpty() ? null : CommitObject.instant(sums.oldest),
+                whyPaused(name, records),
+                instance,
+                lastSeen,
+                problem);
+    }
+
+    static @Nullable String whyPaused(String name, Records records) {
+        Header.Builder header = records.header();
+        String resume = "revtree resume " + name;
+        return switch (header.getPause()) {
+            case NONE -> null;
+            case OPERATOR -> "paused by " + header.getPausedBy() + "; go on with " + resume;
+            case FAILURES ->
+                "paused because too many targets failed (" + header.getFailures()
+                        + " now); mend the cause, and go on with " + resume;
+            case REMOVALS ->
+                "paused instead of removing more than half of the targets (" + header.getRemovals() + " of "
+                        + records.resultCount() + " now); restore them or accept that, and go on with " + resume;
+            case COPY ->
+                "paused because this tree is a copy or a restored backup, so all targets are due;"
+                        + " make sure that no other tree drives the devices, and go on with " + resume;
+            case UNRECOGNIZED -> "paused by a newer program; go on with " + resume;
+        };
+    }
+
+    private Totals totals() {
+        Totals known = totals;
+        if (known == null) {
+            List<Pending> all = records.pending().toList();
+            List<Pending> due = all.stream().filter(row -> !row.getDrifted()).toList();
+            long withoutResult = all.stream().filter(row -> !row.getHasResult()).count();
+            known = new Totals(
+                    records.resultCount() + withoutResult,
+                    all.size() - due.size(),
+                    due.stream().mapToLong(Pending::getSinceTime).min().orElse(0),
+                    due.stream().map(Pending::getSince).toList(),
+                    due.stream()
+                            .filter(row -> !row.getError().isEmpty())
+                            .map(Pending::getSince)
+                            .toList());
+            totals = known;
+        }
+        return known;
+    }
+
+    List<Arrival> arrivals(Repository repository, List<CommitObject> commits) {
+        Timeline timeline = new Timeline(repository, head());
+        Totals sums = totals();
+        return commits.stream()
+                .map(commit -> {
+                    long at = timeline.arrivalOf(commit);
+                    return new Arrival(
+                            new CommitId(commit.id()),
+                            at >= 0,
+                            at >= 0 ? sums.targets : 0,
+                            sums.due.stream().filter(since -> since <= at).count(),
+                            sums.failing.stream().filter(since -> since <= at).count());
+                })
+                .toList();
+    }
+
+    List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
+        String below = spelled(query.below());
+        String prefix = below.equals("/") ? below : below + "/";
+        String after = Objects.requireNonNullElse(query.after(), "");
+        Stream<String> own = Stream.of(below).filter(path -> Records.compare(path, after) > 0);
+        Stream<String> pending =
+                records.pending(prefix, after).map(Records::path).limit(query.limit());
+        Stream<String> called = query.isPendingOnly()
+                ? Stream.empty()
+                : records.results(prefix, after).map(Records::path).limit(query.limit());
+        return Stream.concat(own, Stream.concat(pending, called))
+                .distinct()
+                .sorted(Records::compare)
+                .map(path -> recorded(path, hasInstance))
+                .filter(target -> target != null && !(query.isPendingOnly() && target.state() == State.APPLIED))
+                .map(Objects::requireNonNull)
+                .limit(query.limit())
+                .toList();
+    }
+
+    @Nullable
+    TargetStatus target(String path, boolean hasInstance) {
+        return recorded(spelled(path), hasInstance);
+    }
+
+    private @Nullable TargetStatus recorded(String path, boolean hasInstance) {
+        Result result = records.result(path);
+        Pending pending = records.pending(path);
+        if (result == null && pending == null) {
+            return null;
+        }
+        var applied = result != null && result.hasApplied() ? result.getApplied() : null;
+        Pending row = Objects.requireNonNullElse(pending, Pending.getDefaultInstance());
+        State state = pending == null ? applied() : state(pending, hasInstance);
+        return new TargetStatus(
+                path,
+                state,
+                row.getRemoved(),
+                applied == null
+                        ? null
+                        : new CommitId(BlobId.of(applied.getCommit().toByteArray(), 0)),
+                applied == null ? null : CommitObject.instant(applied.getTime()),
+                pending == null ? null : CommitObject.instant(row.getSinceTime()),
+                row.getAttempts(),
+                row.getError().isEmpty() ? null : row.getError(),
+                state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null);
+    }
+
+    /** Without a head, no target is known to be applied. */
+    private State applied() {
+        return head == null ? State.DUE : State.APPLIED;
+    }
+
+    private static State state(Pending row, boolean hasInstance) {
+        if (row.hasOpen()) {
+            return hasInstance ? State.RUNNING : State.DUE;
+        }
+        if (row.getWaits()) {
+            return row.getDrifted() ? State.DRIFTED : State.FAILED;
+        }
+        return row.getNextTry() == 0 ? State.DUE : State.RETRYING;
+    }
+
+    Unsent unsent(String given) {
+        CommitState state = head();
+        String path = targetIn(name, records, state, given);
+        Result last = records.result(path);
+        if (records.pending(path) == null) {
+            return new Unsent(List.of(), List.of());
+        }
+        Result result = Objects.requireNonNullElse(last, Result.getDefaultInstance());
+        ConfigPath at = ConfigPath.parse(path);
+        return new Unsent(
+                new DetachedNode(
+                                state.tree(),
+                                at,
+                                result.hasApplied() ? result.getApplied().getState() : null)
+                        .changes(),
+                result.getReadsList().stream()
+                        .filter(read -> !state.isSame(read))
+                        .map(read -> new Read(read.getRead()).path())
+                        .filter(read -> !read.startsWith(at))
+                        .map(ConfigPath::toString)
+                        .distinct()
+                        .toList());
+    }
+
+    /** Returns the path of a target in the tree's own spelling; throws if there is no such target. */
+    static String targetIn(String name, Records records, CommitState head, String given) {
+        String path = head.tree().spelled(ConfigPath.parse(given)).toString();
+        if (records.result(path) == null && records.pending(path) == null) {
+            throw new ReconcilerException(
+                    FaultKind.NOT_FOUND,
+                    path + " is not a target of the reconciler " + name + "; give an existing node of "
+                            + records.header().getPattern());
+        }
+        return path;
+    }
+
+    private String spelled(String path) {
+        ConfigPath parsed = ConfigPath.parse(path);
+        return (head == null ? parsed : head.tree().spelled(parsed)).toString();
+    }
+
+    private CommitState head() {
+        if (head == null) {
+            throw new ReconcilerException(FaultKind.CONFLICT, "the reconciler " + name + " cannot work: " + problem);
+        }
+        return head;
+    }
+}

@@ -1,0 +1,249 @@
+package io.revtree.ledger;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
+import io.revtree.FaultKind;
+import io.revtree.InvalidNameException;
+import io.revtree.ReconcilerException;
+import io.revtree.commit.Branches;
+import io.revtree.history.CommitInfo;
+import io.revtree.history.CommitObject;
+import io.revtree.lease.LeaseRef;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.refs.HeadRef;
+import io.revtree.refs.RefName;
+import io.revtree.refs.SideRefs;
+import io.revtree.repository.Repository;
+import io.revtree.status.Arrival;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import io.revtree.status.Unsent;
+import io.revtree.tree.Tree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The reconcilers of an open tree, by their records in the store. Thread-safe. */
+public final class Ledgers implements Reconcilers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Ledgers.class);
+
+    private static final String HEADS = HeadRef.PREFIX + SideRefs.RECONCILER;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    private final Repository repository;
+    private final Branches branches;
+    private final Ledger.Views views;
+    private final Map<String, LedgerReader> readers = new ConcurrentHashMap<>();
+
+    public Ledgers(Repository repository, Branches branches, Ledger.Views views) {
+        this.repository = repository;
+        this.branches = branches;
+        this.views = views;
+    }
+
+    /** Checks the description of a reconciler, and creates its records unless they exist. */
+    public Ledger register(String name, String pattern, String branch, Class<? extends Message> type) {
+        repository.checkOpen();
+        if (!NAME.matcher(name).matches()) {
+            throw new InvalidNameException(
+                    "'" + RefName.shown(name) + "' cannot name a reconciler; use up to 64 letters,"
+                            + " digits, dots, hyphens and underscores, beginning with a letter or a digit");
+        }
+        TargetPattern targets = TargetPattern.parse(pattern);
+        Tree tree = branches.open(branch).refresh().tree();
+        targets.check(tree);
+        targets.checkType(tree, type);
+        Ledger ledger = new Ledger(repository, branches, views, name, targets.toString(), branch);
+        ledger.register();
+        return ledger;
+    }
+
+    /** Brings the records of a branch's reconcilers to a new schema, which may seal secrets anew. A failure is only logged. */
+    public void followSchema(String branch) {
+        try {
+            for (String name : names()) {
+                followSchema(branch, name);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("The records of reconcilers keep their old secrets until they run: {}", e.toString());
+        }
+    }
+
+    private void followSchema(String branch, String name) {
+        try {
+            Ledger ledger = reader(name).ledger();
+            if (ledger.branch().equals(branch)) {
+                Agenda unused = ledger.edit(false, edit -> {});
+            }
+        } catch (ConfigException e) {
+            LOG.warn("The records of the reconciler {} do not follow the schema: {}", name, e.getMessage());
+        }
+    }
+
+    @Override
+    public List<ReconcilerStatus> list() {
+        List<ReconcilerStatus> all = new ArrayList<>();
+        List<String> names = names();
+        readers.keySet().retainAll(names);
+        for (String name : names) {
+            try {
+                all.add(status(name));
+            } catch (ReconcilerException e) {
+                // It is being registered or forgotten.
+            } catch (CorruptObjectException e) {
+                String problem = "its records are damaged; repair the store, or run revtree reconcile --forget " + name
+                        + ": " + e.getMessage();
+                all.add(new ReconcilerStatus(name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public ReconcilerStatus status(String name) {
+        return reader(name).ask((report, holder) -> report.status(holder.instance(), holder.lastSeen()));
+    }
+
+    @Override
+    public List<TargetStatus> targets(String name, TargetQuery query) {
+        return reader(name).ask((report, holder) -> report.targets(query, holder.instance() != null));
+    }
+
+    @Override
+    public @Nullable TargetStatus target(String name, String path) {
+        return reader(name)
+                .<@Nullable TargetStatus>ask((report, holder) -> report.target(path, holder.instance() != null));
+    }
+
+    @Override
+    public Unsent unsent(String name, String path) {
+        return reader(name).ask((report, holder) -> report.unsent(path));
+    }
+
+    @Override
+    public List<Arrival> arrivals(String name, List<String> revisions) {
+        LedgerReader reader = reader(name);
+        // They are resolved first, so that the head of the report is not older.
+        List<CommitObject> commits = revisions.stream().map(repository::find).toList();
+        return reader.ask((report, holder) -> report.arrivals(repository, commits));
+    }
+
+    @Override
+    public void retry(String name, String path) {
+        Agenda unused = toEdit(name)
+                .edit(false, edit -> edit.makeDue(LedgerReport.targetIn(name, edit.records(), edit.head(), path)));
+    }
+
+    @Override
+    public long retryAll(String name) {
+        AtomicLong count = new AtomicLong();
+        Agenda unused = toEdit(name).edit(false, edit -> {
+            List<Pending> failed = edit.records()
+                    .pending()
+                    .filter(row -> !row.getError().isEmpty())
+                    .toList();
+            failed.stream().filter(row -> !row.hasOpen()).map(Records::path).forEach(edit::makeDue);
+            count.set(failed.size());
+        });
+        return count.get();
+    }
+
+    @Override
+    public void pause(String name, String author) {
+        CommitInfo.checkAuthor(author);
+        toEdit(name)
+                .commit(records ->
+                        records.header().setPause(Header.Pause.OPERATOR).setPausedBy(author));
+    }
+
+    @Override
+    public void resume(String name) {
+        toEdit(name).commit(records -> {
+            Header.Pause pause = records.header().getPause();
+            if (pause == Header.Pause.NONE) {
+                return;
+            }
+            // Only the pause of their own brake has told the operator about the removals.
+            records.pending()
+                    .forEach(row -> records.putPending(
+                            Records.path(row),
+                            row.toBuilder()
+                                    .clearCountsAsFailure()
+                                    .setCountsAsRemoval(row.getCountsAsRemoval() && pause != Header.Pause.REMOVALS)));
+            records.header().clearPause().clearPausedBy();
+        });
+    }
+
+    @Override
+    public void forget(String name) {
+        LedgerReader reader = reader(name);
+        LeaseRef.Sighting seen = reader.lease().read();
+        String instance = seen == null ? null : reader.lease().livingHolder(seen);
+        if (instance != null) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT, "the reconciler " + name + " is running (" + instance + "); stop it first");
+        }
+        if (!reader.side().delete()) {
+            throw unknown(name);
+        }
+        if (seen != null) {
+            reader.lease().delete(seen);
+        }
+        readers.remove(name);
+    }
+
+    private List<String> names() {
+        repository.checkOpen();
+        return repository.store().listRefs(HEADS).keySet().stream()
+                .map(ref -> ref.substring(HEADS.length()))
+                .sorted()
+                .toList();
+    }
+
+    private LedgerReader reader(String name) {
+        repository.checkOpen();
+        LedgerReader known = readers.get(name);
+        if (known != null) {
+            return known;
+        }
+        if (!NAME.matcher(name).matches() || repository.store().readRef(HEADS + name) == null) {
+            throw unknown(name);
+        }
+        BiFunction<String, String, Ledger> ledgers =
+                (pattern, branch) -> new Ledger(repository, branches, views, name, pattern, branch);
+        return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, ledgers, () -> unknown(name)));
+    }
+
+    /** Returns a ledger in which a copy of the tree has been noted, so that no later note undoes an edit. */
+    private Ledger toEdit(String name) {
+        LedgerReader reader = reader(name);
+        Ledger ledger = reader.ledger();
+        if (reader.lease().read() == null) {
+            ledger.register();
+        }
+        return ledger;
+    }
+
+    private ReconcilerException unknown(String name) {
+        List<String> others =
+                names().stream().filter(other -> !other.equals(name)).limit(10).toList();
+        return new ReconcilerException(
+                FaultKind.NOT_FOUND,
+                "there is no reconciler '" + RefName.shown(name) + "'; "
+                        + (others.isEmpty()
+                                ? "none has been started on this tree"
+                                : "there are " + String.join(", ", others)));
+    }
+}

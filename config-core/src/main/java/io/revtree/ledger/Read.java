@@ -1,0 +1,122 @@
+package io.revtree.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.NotAContainerException;
+import io.revtree.object.Envelope;
+import io.revtree.tree.PathPattern;
+import io.revtree.tree.Tree;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A read that a call made. Its result depends only on the tree at and below its path, and has a digest by which states are compared.
+ *
+ * @param text the path, a tab and the kind, as it is recorded
+ */
+public record Read(String text) {
+
+    static final String AFTER_PATH = "\t";
+
+    /** The digest of a read that fails because nothing is there. */
+    static final ByteString ABSENT = ByteString.EMPTY;
+
+    /** A digest that equals no other, not even itself. */
+    static final ByteString UNKNOWN = ByteString.copyFromUtf8("?");
+
+    private static final String CONTENT = "content ";
+    private static final String KEYS = "keys";
+    private static final String COUNT = "count";
+    private static final String EXISTS = "exists";
+    private static final String FIND = "find ";
+
+    /** Returns the read of a node or of the children of a container, with some levels below; -1 for all. */
+    public static Read content(String path, int depth) {
+        return of(ConfigPath.parse(path), CONTENT + Math.max(-1, depth));
+    }
+
+    public static Read keys(String container) {
+        return of(ConfigPath.parse(container), KEYS);
+    }
+
+    public static Read count(String container) {
+        return of(ConfigPath.parse(container), COUNT);
+    }
+
+    public static Read exists(String path) {
+        return of(ConfigPath.parse(path), EXISTS);
+    }
+
+    /** Returns a search, whose path is the pattern up to its first wildcard. */
+    public static Read find(String pattern) {
+        PathPattern parsed = PathPattern.parse(pattern);
+        List<String> literal = parsed.segments().stream()
+                .takeWhile(segment -> !segment.startsWith(PathPattern.ONE))
+                .toList();
+        return of(ConfigPath.parse("/" + String.join("/", literal)), FIND + parsed);
+    }
+
+    private static Read of(ConfigPath path, String kind) {
+        return new Read(path + AFTER_PATH + kind);
+    }
+
+    /** Returns this read as it is recorded: in a tree's own spelling, and widened to a node above if it is too long for a key. */
+    Read canonical(Tree tree) {
+        ConfigPath path = path();
+        try {
+            path = tree.spelled(path);
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            // A later schema may have this path.
+        }
+        Read read = of(path, kind());
+        for (; read.text.length() > Records.CHARS_MAX; path = path.above()) {
+            read = of(path, CONTENT + -1);
+        }
+        return read;
+    }
+
+    ConfigPath path() {
+        return ConfigPath.parse(text.substring(0, text.indexOf(AFTER_PATH)));
+    }
+
+    private String kind() {
+        return text.substring(text.indexOf(AFTER_PATH) + 1);
+    }
+
+    /** Returns the digest of the result in a tree. */
+    ByteString digest(Tree tree) {
+        ConfigPath path = path();
+        String kind = kind();
+        try {
+            if (!tree.spelled(path).equals(path)) {
+                return UNKNOWN; // after a renaming, changes would not be found under the recorded path
+            }
+            if (kind.startsWith(CONTENT)) {
+                int depth = Integer.parseInt(kind.substring(CONTENT.length()));
+                return hash(Stream.of(tree.contentId(path, depth) + " " + tree.exists(path)));
+            }
+            if (kind.startsWith(FIND)) {
+                return hash(tree.find(PathPattern.parse(kind.substring(FIND.length())), null)
+                        .map(node -> node.path() + " " + tree.contentId(ConfigPath.parse(node.path()), 0)));
+            }
+            return switch (kind) {
+                case KEYS -> hash(tree.keys(path));
+                case COUNT -> ByteString.copyFromUtf8(Long.toString(tree.count(path)));
+                case EXISTS -> tree.exists(path) ? ByteString.copyFromUtf8("1") : ABSENT;
+                default -> UNKNOWN;
+            };
+        } catch (NodeNotFoundException | InvalidPathException | NotAContainerException e) {
+            return ABSENT;
+        }
+    }
+
+    private static ByteString hash(Stream<String> lines) {
+        MessageDigest digest = Envelope.newDigest();
+        lines.forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
+        return ByteString.copyFrom(digest.digest());
+    }
+}

@@ -1,0 +1,238 @@
+package io.revtree.ledger;
+
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Reader;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.object.Envelope;
+import io.revtree.store.BlobId;
+import io.revtree.tree.Node;
+import io.revtree.tree.Tree;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One state of a reconciler's side branch, with edits in memory. It keeps the index of readers and the counts of the brakes in step
+ * with the records. Only reads are thread-safe.
+ */
+final class Records {
+
+    /** Longest path or read within a key. Two of them fit into one key, at three bytes a character. */
+    static final int CHARS_MAX = 600;
+
+    private static final int SHORTENED_CHARS = 500;
+
+    // No path has a control character.
+    private static final String SHORTENED = "\r";
+    private static final String BEFORE_TARGET = "\n";
+    private static final String AFTER_TARGETS = "\u000b";
+
+    private final Tree tree;
+    private final Header stored;
+    private final Header.Builder header;
+    private final Table<Result> results;
+    private final Table<Pending> pending;
+    private final Table<Reader> readers;
+
+    private boolean savesCursor;
+
+    Records(Tree tree) {
+        this.tree = tree;
+        this.stored = (Header) tree.root().message();
+        this.header = stored.toBuilder();
+        this.results = new Table<>(tree, Header.RESULTS_FIELD_NUMBER, Result.class);
+        this.pending = new Table<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
+        this.readers = new Table<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
+    }
+
+    Header.Builder header() {
+        return header;
+    }
+
+    /** Returns the id of the side tree without the edits. */
+    BlobId storedId() {
+        return tree.id();
+    }
+
+    boolean isRegistered() {
+        return !header.getPattern().isEmpty();
+    }
+
+    /** Lets a move of the cursor count as an edit. */
+    void saveCursor() {
+        savesCursor = true;
+    }
+
+    /** Returns whether there is an edit. A move of the cursor alone is none, because the next comparison repeats it. */
+    boolean isEdited() {
+        Header.Builder other = header.clone();
+        if (!savesCursor
+                && stored.hasCursor()
+                && stored.getCursor().getSchema().equals(header.getCursor().getSchema())) {
+            other.setCursor(stored.getCursor());
+        }
+        return results.isEdited() || pending.isEdited() || !other.build().equals(stored);
+    }
+
+    /** Returns the side tree with the edits. */
+    Tree toTree() {
+        if (!isEdited()) {
+            return tree;
+        }
+        Header next = header.build();
+        Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
+        return tree.withRoot(readers.writeTo(pending.writeTo(results.writeTo(root))));
+    }
+
+    // Keys
+
+    private static String key(String path) {
+        if (path.length() <= CHARS_MAX) {
+            return path;
+        }
+        byte[] hash = Envelope.newDigest().digest(path.getBytes(StandardCharsets.UTF_8));
+        return beginning(path) + SHORTENED + HexFormat.of().formatHex(hash);
+    }
+
+    private static String beginning(String path) {
+        if (path.length() <= SHORTENED_CHARS) {
+            return path;
+        }
+        return path.substring(0, SHORTENED_CHARS - (Character.isLowSurrogate(path.charAt(SHORTENED_CHARS)) ? 1 : 0));
+    }
+
+    static String path(Result row) {
+        return row.getPath().isEmpty() ? row.getKey() : row.getPath();
+    }
+
+    static String path(Pending row) {
+        return row.getPath().isEmpty() ? row.getKey() : row.getPath();
+    }
+
+    /** Compares paths in the order of their records. */
+    static int compare(String one, String other) {
+        return Table.key(key(one)).compareTo(Table.key(key(other)));
+    }
+
+    // Results
+
+    long resultCount() {
+        return results.size();
+    }
+
+    @Nullable
+    Result result(String path) {
+        return results.get(key(path));
+    }
+
+    Stream<Result> results() {
+        return results.all();
+    }
+
+    /** Returns the results whose paths begin with a prefix and follow a path, which may be empty. */
+    Stream<Result> results(String prefix, String after) {
+        return results.range(beginning(prefix), key(after))
+                .filter(row -> path(row).startsWith(prefix));
+    }
+
+    /** Sets the result of a target; null removes it. */
+    void putResult(String path, Result.@Nullable Builder result) {
+        String key = key(path);
+        Result row = result == null
+                ? null
+                : result.setKey(key).setPath(key.equals(path) ? "" : path).build();
+        Set<String> unused = readsOf(results.get(key));
+        for (String read : readsOf(row)) {
+            if (!unused.remove(read)) {
+                String entry = read + BEFORE_TARGET + key;
+                readers.put(entry, Reader.newBuilder().setKey(entry).build());
+            }
+        }
+        unused.forEach(read -> readers.put(read + BEFORE_TARGET + key, null));
+        results.put(key, row);
+    }
+
+    private static Set<String> readsOf(@Nullable Result row) {
+        Set<String> reads = new HashSet<>();
+        if (row != null) {
+            row.getReadsList().stream().map(ReadDigest::getRead).forEach(reads::add);
+        }
+        return reads;
+    }
+
+    // Pending targets
+
+    @Nullable
+    Pending pending(String path) {
+        return pending.get(key(path));
+    }
+
+    Stream<Pending> pending() {
+        return pending.all();
+    }
+
+    /** Returns pending targets as {@link #results(String, String)} returns results. */
+    Stream<Pending> pending(String prefix, String after) {
+        return pending.range(beginning(prefix), key(after))
+                .filter(row -> path(row).startsWith(prefix));
+    }
+
+    /** Sets a target as pending, after its result was set; null for one that is applied or gone. */
+    void putPending(String path, Pending.@Nullable Builder state) {
+        String key = key(path);
+        Pending old = pending.get(key);
+        Pending row = state == null
+                ? null
+                : state.setKey(key)
+                        .setPath(key.equals(path) ? "" : path)
+                        .setHasResult(results.get(key) != null)
+                        .build();
+        header.setFailures(header.getFailures() + difference(old, row, Pending::getCountsAsFailure));
+        header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
+        pending.put(key, row);
+    }
+
+    private static int difference(@Nullable Pending old, @Nullable Pending row, Function<Pending, Boolean> counts) {
+        return (row != null && counts.apply(row) ? 1 : 0) - (old != null && counts.apply(old) ? 1 : 0);
+    }
+
+    /** Passes on the pending targets that differ from those of earlier records; null for one that is not pending any more. */
+    void pendingSince(@Nullable Records earlier, BiConsumer<String, @Nullable Pending> changes) {
+        pending.changesSince(
+                earlier == null ? null : earlier.pending,
+                (old, row) -> changes.accept(path(row == null ? Objects.requireNonNull(old) : row), row));
+    }
+
+    // The index of readers
+
+    /** Returns the different recorded reads whose texts begin with a prefix. Their readers are not visited. */
+    Stream<Read> reads(String prefix) {
+        if (prefix.length() > CHARS_MAX) {
+            return Stream.empty();
+        }
+        return Stream.iterate(
+                        readAfter(prefix, prefix), Objects::nonNull, last -> readAfter(prefix, last + AFTER_TARGETS))
+                .map(Read::new);
+    }
+
+    private @Nullable String readAfter(String prefix, String after) {
+        Reader first = readers.first(prefix, after);
+        return first == null ? null : first.getKey().substring(0, first.getKey().indexOf(BEFORE_TARGET));
+    }
+
+    /** Returns the paths of the targets whose last call made a read. */
+    Stream<String> readersOf(Read read) {
+        String prefix = read.text() + BEFORE_TARGET;
+        return readers.range(prefix, prefix)
+                .map(row -> row.getKey().substring(prefix.length()))
+                .map(key -> key.contains(SHORTENED) ? path(Objects.requireNonNull(results.get(key))) : key);
+    }
+}

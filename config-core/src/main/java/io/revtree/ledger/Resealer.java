@@ -1,0 +1,80 @@
+package io.revtree.ledger;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.Timeline.Resealing;
+import io.revtree.repository.Repository;
+import io.revtree.secrets.CopySealer;
+import io.revtree.secrets.TreeSecrets;
+import io.revtree.tree.DetachedNode;
+import java.util.Objects;
+
+/**
+ * Carries results across a rekeying or the marking of a secret. Such a commit changes sealed texts and no value, so it makes no target
+ * due, and the records must not keep what it replaced. Not thread-safe.
+ */
+final class Resealer {
+
+    private final Repository repository;
+    private final Timeline timeline;
+
+    private boolean hasSealed;
+
+    Resealer(Repository repository, Timeline timeline) {
+        this.repository = repository;
+        this.timeline = timeline;
+    }
+
+    /** Replaces each digest that was true before a resealing after a sequence by the one that is true after it. */
+    void translateDigests(String path, Result.Builder result, long sequence) {
+        try {
+            for (Resealing step : timeline.resealingsAfter(sequence)) {
+                if (result.getDigest().equals(step.before().digest(path))) {
+                    result.setDigest(step.after().digest(path));
+                }
+                for (ReadDigest.Builder read : result.getReadsBuilderList()) {
+                    if (step.before().isSame(read.build())) {
+                        read.setDigest(step.after().digest(new Read(read.getRead())));
+                    }
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The target becomes due, which is safe.
+        }
+    }
+
+    /**
+     * Gives the applied state of a result the sealing of the head.
+     *
+     * @param isApplied true if the head has that state, whose texts then need no key
+     */
+    void sealCopy(String path, Result.Builder result, boolean isApplied) {
+        CommitState head = timeline.head();
+        TreeSecrets secrets = repository.secrets().of(head.commit().schema());
+        if (secrets == null || !result.hasApplied()) {
+            return;
+        }
+        ByteString old = result.getApplied().getState();
+        ByteString sealed = isApplied ? head.content(path) : sealed(secrets, path, old);
+        hasSealed |= !sealed.equals(old);
+        result.getAppliedBuilder().setState(sealed);
+    }
+
+    private ByteString sealed(TreeSecrets secrets, String path, ByteString content) {
+        var tree = timeline.head().tree();
+        CopySealer sealer = new CopySealer(
+                secrets, tree.context().rootType(), repository.settings().keyring());
+        Message sealed = new DetachedNode(tree, ConfigPath.parse(path), content).read(sealer);
+        return Objects.requireNonNull(sealed).toByteString();
+    }
+
+    /** Returns whether a copy was replaced, so that the history of the side branch has texts that should go. */
+    boolean hasSealed() {
+        return hasSealed;
+    }
+}

@@ -1,0 +1,124 @@
+package io.revtree.ledger;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.history.CommitObject;
+import io.revtree.history.Commits;
+import io.revtree.repository.Repository;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The first-parent history below one head, by sequence. Pruned commits make its answers more cautious. Not thread-safe. */
+final class Timeline {
+
+    private static final int STATES_KEPT_MAX = 1_024;
+
+    /** A commit that changed nothing but the sealing of secrets, and its parent. */
+    record Resealing(CommitState before, CommitState after) {}
+
+    private final Repository repository;
+    private final CommitState head;
+    private final Map<Long, Optional<CommitState>> states = new HashMap<>();
+    private final Map<Long, List<Resealing>> resealings = new HashMap<>();
+
+    Timeline(Repository repository, CommitState head) {
+        this.repository = repository;
+        this.head = head;
+    }
+
+    CommitState head() {
+        return head;
+    }
+
+    /** A commit that may be pruned, with its time or that of a later one. */
+    record Point(long sequence, long time) {}
+
+    /**
+     * Finds by bisection a commit that has a property, and whose parent does not. The head must have it.
+     *
+     * @param lowest the first sequence that can have the property; the answer is the lowest possible one if history is missing
+     */
+    Point firstWith(long lowest, Predicate<CommitState> property) {
+        long low = Math.min(lowest, head.commit().sequence());
+        CommitObject high = head.commit();
+        while (low < high.sequence()) {
+            long middle = (low + high.sequence()) / 2;
+            CommitState state = at(middle);
+            try {
+                if (state == null) {
+                    break;
+                } else if (property.test(state)) {
+                    high = state.commit();
+                } else {
+                    low = middle + 1;
+                }
+            } catch (CorruptObjectException | PrunedRevisionException e) {
+                break;
+            }
+        }
+        return new Point(low, high.time());
+    }
+
+    /** Returns the sequence of the first commit that is a given one or has merged it; -1 if the branch does not contain it. */
+    long arrivalOf(CommitObject commit) {
+        Commits commits = repository.commits();
+        if (commits.isFirstParentAncestor(commit, head.commit())) {
+            return commit.sequence();
+        }
+        if (!commits.descendsFrom(head.commit(), commit)) {
+            return -1;
+        }
+        CommitObject first = head.commit();
+        for (CommitObject parent = commits.parent(first);
+                parent != null && commits.descendsFrom(parent, commit);
+                parent = commits.parent(first)) {
+            first = parent;
+        }
+        return first.sequence();
+    }
+
+    /** Returns the resealings after a sequence that can still be read, oldest first. */
+    List<Resealing> resealingsAfter(long sequence) {
+        return resealings.computeIfAbsent(sequence, this::findResealings);
+    }
+
+    private List<Resealing> findResealings(long sequence) {
+        List<Resealing> found = new ArrayList<>();
+        Iterator<CommitObject> commits =
+                repository.commits().firstParents(head.commit()).iterator();
+        while (commits.hasNext()) {
+            CommitObject commit = commits.next();
+            if (commit.sequence() <= sequence) {
+                break;
+            }
+            CommitState after = commit.isSchemaUpgrade() ? at(commit.sequence()) : null;
+            CommitState before = after == null ? null : at(commit.sequence() - 1);
+            if (after != null && before != null && !before.commit().root().equals(commit.root())) {
+                found.add(0, new Resealing(before, after));
+            }
+        }
+        return found;
+    }
+
+    private @Nullable CommitState at(long sequence) {
+        if (states.size() >= STATES_KEPT_MAX) {
+            states.clear();
+        }
+        return states.computeIfAbsent(sequence, this::read).orElse(null);
+    }
+
+    private Optional<CommitState> read(long sequence) {
+        try {
+            CommitObject commit = repository.commits().ancestor(head.commit(), sequence);
+            return Optional.of(head.ancestor(repository, commit));
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return Optional.empty();
+        }
+    }
+}
