@@ -46,6 +46,7 @@
     <module>config-core</module>
     <module>config-rules</module>
     <module>config-secrets</module>
+    <module>config-reconciler</module>
     <module>examples</module>
     <module>config-service</module>
     <module>config-server</module>
@@ -278,6 +279,11 @@
       <dependency>
         <groupId>io.revtree</groupId>
         <artifactId>config-secrets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>config-reconciler</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

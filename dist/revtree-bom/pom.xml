@@ -40,6 +40,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-reconciler</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>config-persistence-api</artifactId>
         <version>${project.version}</version>
       </dependency>

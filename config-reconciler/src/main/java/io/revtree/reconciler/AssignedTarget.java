@@ -1,0 +1,116 @@
+package io.revtree.reconciler;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigView;
+import io.revtree.ledger.Assignment;
+import io.revtree.ledger.Read;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The target that one call gets for its assignment. Thread-safe. */
+final class AssignedTarget<M extends Message> implements Target<M> {
+
+    private final Assignment assignment;
+    private final Class<M> type;
+    private final @Nullable Consumer<ByteString> revealed;
+    private final @Nullable M wanted;
+    private final ConfigView view;
+
+    private volatile @Nullable RuntimeException unrecorded;
+    private volatile boolean hasEnded;
+
+    /**
+     * Reads the target.
+     *
+     * @param revealed gets each plain secret; null to leave them sealed
+     * @throws io.revtree.SecretException if a secret cannot be revealed
+     */
+    AssignedTarget(Assignment assignment, Class<M> type, @Nullable Consumer<ByteString> revealed) {
+        this.assignment = assignment;
+        this.type = type;
+        this.revealed = revealed;
+        this.wanted = type.cast(assignment.readWanted(revealed));
+        this.view = new RecordingView(assignment.view(revealed), this::record);
+        if (wanted == null) {
+            // Wiping needs the applied state, so its secrets decide whether there is a call.
+            var unused = assignment.readApplied(revealed);
+        }
+    }
+
+    private void record(Read read) {
+        if (hasEnded) {
+            throw new IllegalStateException("the call for " + path() + " has ended; read the view within the call");
+        }
+        try {
+            assignment.record(read);
+        } catch (RuntimeException e) {
+            unrecorded = e;
+            throw e;
+        }
+    }
+
+    /** Ends the call. It throws if a read could not be recorded, because a change of that node would go unnoticed. */
+    void end() {
+        hasEnded = true;
+        RuntimeException fault = unrecorded;
+        if (fault != null) {
+            throw fault;
+        }
+    }
+
+    @Override
+    public String path() {
+        return assignment.path();
+    }
+
+    @Override
+    public boolean isRemoved() {
+        return wanted == null;
+    }
+
+    @Override
+    public M wanted() {
+        if (wanted == null) {
+            throw new IllegalStateException(path() + " is removed, so nothing is wanted; ask isRemoved() first");
+        }
+        return wanted;
+    }
+
+    @Override
+    public @Nullable M applied() {
+        return type.cast(assignment.readApplied(revealed));
+    }
+
+    @Override
+    public boolean isCertain() {
+        return assignment.turn().isCertain();
+    }
+
+    @Override
+    public ConfigView view() {
+        return view;
+    }
+
+    @Override
+    public CommitId commit() {
+        return assignment.commit();
+    }
+
+    @Override
+    public int attempt() {
+        return assignment.turn().attempt();
+    }
+
+    @Override
+    public long number() {
+        return assignment.turn().number();
+    }
+
+    /** Returns the path, and no secret. */
+    @Override
+    public String toString() {
+        return path();
+    }
+}

@@ -1,0 +1,204 @@
+package io.revtree.reconciler;
+
+import com.google.protobuf.Message;
+import io.revtree.lease.LeaseKeeper;
+import io.revtree.ledger.Assignment;
+import io.revtree.ledger.LedgerEdit;
+import io.revtree.thread.SystemCalls;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One call of the driver or of the drift check, in a thread of its own, so that an interrupt reaches no other call. Thread-safe. */
+final class Call {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+
+    /**
+     * News of a call, to be recorded.
+     *
+     * @param isEnd false for a time-out, after which the call may go on
+     */
+    record Outcome(Call call, boolean isEnd, Consumer<LedgerEdit> edit) {}
+
+    private enum Phase {
+        RUNNING,
+        OVERDUE,
+        ABANDONED,
+        ENDED
+    }
+
+    private final String reconciler;
+    private final Settings<?> settings;
+    private final Assignment assignment;
+    private final boolean isFresh;
+    private final LeaseKeeper lease;
+    private final long tenure;
+    private final Consumer<Outcome> outcomes;
+    private final ErrorText errors = new ErrorText();
+    private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.RUNNING);
+    private final long beganNanos = SystemCalls.nanoTime();
+    private final Thread thread;
+
+    /**
+     * Prepares a call whose beginning is recorded.
+     *
+     * @param isFresh false for a target whose last call failed, and for an observation
+     * @param tenure the number of the lease under which it begins
+     */
+    Call(
+            String reconciler,
+            Settings<?> settings,
+            Assignment assignment,
+            boolean isFresh,
+            LeaseKeeper lease,
+            long tenure,
+            Consumer<Outcome> outcomes) {
+        this.reconciler = reconciler;
+        this.settings = settings;
+        this.assignment = assignment;
+        this.isFresh = isFresh;
+        this.lease = lease;
+        this.tenure = tenure;
+        this.outcomes = outcomes;
+        this.thread = SystemCalls.daemon(this::run, "revtree-call-" + reconciler);
+    }
+
+    void start() {
+        try {
+            thread.start();
+        } catch (OutOfMemoryError e) {
+            end(null, e);
+        }
+    }
+
+    String path() {
+        return assignment.path();
+    }
+
+    boolean isFresh() {
+        return isFresh;
+    }
+
+    /** Returns whether the call counts against the concurrency. One that ignores its interrupt must not hold up others. */
+    boolean takesSlot() {
+        return phase.get() == Phase.RUNNING;
+    }
+
+    /** Interrupts the call if its time or its lease is over; returns the time until that can next be the case. */
+    long enforceLimits() {
+        long left = settings.timeout().toNanos() - (SystemCalls.nanoTime() - beganNanos);
+        if (lease.tenure() != tenure) {
+            abandon();
+        } else if (left <= 0 && interrupt(Phase.OVERDUE) && !isObservation()) {
+            String error = timeOut() + ", and has not ended yet";
+            outcomes.accept(new Outcome(this, false, edit -> edit.overdue(assignment, error)));
+        }
+        return takesSlot() ? Math.min(left, lease.nanosLeft()) : Long.MAX_VALUE;
+    }
+
+    /** Interrupts the call through no fault of its device. */
+    void abandon() {
+        boolean unused = interrupt(Phase.ABANDONED);
+    }
+
+    private boolean interrupt(Phase next) {
+        if (!phase.compareAndSet(Phase.RUNNING, next)) {
+            return false;
+        }
+        thread.interrupt();
+        SystemCalls.unpark(thread);
+        return true;
+    }
+
+    private void run() {
+        String drift = null;
+        Throwable fault = null;
+        try {
+            drift = invoke(settings);
+        } catch (Throwable e) { // whatever the user's code throws, its target must get a result
+            fault = e;
+        }
+        end(drift, fault);
+    }
+
+    /** Returns the drift that an observation found, or null. */
+    private <M extends Message> @Nullable String invoke(Settings<M> typed) throws Exception {
+        AssignedTarget<M> target =
+                new AssignedTarget<>(assignment, typed.type(), typed.isSealed() ? null : errors::hide);
+        if (lease.tenure() != tenure || !takesSlot()) {
+            return null;
+        }
+        Settings.Observing<M> observing = typed.observing();
+        try {
+            if (observing != null && isObservation()) {
+                return observing.check().drift(target);
+            }
+            typed.driver().apply(target);
+            return null;
+        } finally {
+            target.end();
+        }
+    }
+
+    private void end(@Nullable String drift, @Nullable Throwable fault) {
+        Phase last = phase.getAndSet(Phase.ENDED);
+        Consumer<LedgerEdit> edit = abandoned();
+        try {
+            if (last == Phase.OVERDUE && lease.tenure() == tenure) {
+                edit = failed(timeOut(), null);
+            } else if (last == Phase.RUNNING && lease.tenure() == tenure) {
+                edit = fault == null ? succeeded(drift) : failed(errors.of(fault), fault);
+            }
+        } finally {
+            outcomes.accept(new Outcome(this, true, edit));
+        }
+    }
+
+    private Consumer<LedgerEdit> abandoned() {
+        return isObservation() ? edit -> {} : edit -> edit.abandoned(assignment);
+    }
+
+    private Consumer<LedgerEdit> succeeded(@Nullable String drift) {
+        Settings.Observing<?> observing = settings.observing();
+        if (observing == null || !isObservation()) {
+            return edit -> edit.succeeded(assignment);
+        }
+        String text = drift == null ? null : errors.of(drift);
+        if (text != null) {
+            LOG.warn("Reconciler {}: {} has drifted: {}", reconciler, path(), text);
+        }
+        return edit -> edit.observed(path(), text, observing.response() == Reconciler.OnDrift.REPAIR);
+    }
+
+    private Consumer<LedgerEdit> failed(String error, @Nullable Throwable fault) {
+        if (isObservation()) {
+            LOG.warn("Reconciler {}: {} cannot be observed: {}", reconciler, path(), error);
+            return edit -> {};
+        }
+        int attempt = assignment.turn().attempt();
+        LOG.warn("Reconciler {}: attempt {} for {} failed: {}", reconciler, attempt, path(), error);
+        if (fault != null && LOG.isDebugEnabled()) {
+            // The exception itself may quote a secret.
+            Throwable trace = new Throwable(fault.getClass().getName());
+            trace.setStackTrace(fault.getStackTrace());
+            LOG.debug("Reconciler {}: the call for {} threw", reconciler, path(), trace);
+        }
+        Duration backoff =
+                fault instanceof PermanentFailure ? null : settings.backoff().after(attempt);
+        return edit -> edit.failed(assignment, error, backoff);
+    }
+
+    private String timeOut() {
+        BigDecimal seconds = BigDecimal.valueOf(settings.timeout().toMillis(), 3);
+        return "the call timed out after " + seconds.stripTrailingZeros().toPlainString() + " s";
+    }
+
+    private boolean isObservation() {
+        return assignment.turn().number() == 0;
+    }
+}

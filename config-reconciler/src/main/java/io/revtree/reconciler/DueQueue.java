@@ -1,0 +1,122 @@
+package io.revtree.reconciler;
+
+import io.revtree.ledger.Agenda;
+import io.revtree.thread.SystemCalls;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The due targets of one tenure, in the order in which they are called. It only mirrors the records, by their differences, so the
+ * edits of other processes arrive in the same way as the own ones. Not thread-safe.
+ */
+final class DueQueue {
+
+    /** A target that has failed, or that a former holder may still be calling. Its time counts from the beginning of the tenure. */
+    private record Delayed(long readyNanos, String path) {}
+
+    private final long tenure;
+    private final long beganNanos = SystemCalls.nanoTime();
+    private final Clock clock;
+    private final Duration backoffMax;
+
+    private final Set<String> fresh = new LinkedHashSet<>();
+    private final NavigableSet<Delayed> delayed =
+            new TreeSet<>(Comparator.comparingLong(Delayed::readyNanos).thenComparing(Delayed::path));
+    private final Map<String, Delayed> delayedByPath = new HashMap<>();
+
+    private @Nullable Agenda known;
+
+    /** Creates an empty queue, once the records have the number of the tenure. */
+    DueQueue(long tenure, Clock clock, Duration backoffMax) {
+        this.tenure = tenure;
+        this.clock = clock;
+        this.backoffMax = backoffMax;
+    }
+
+    long tenure() {
+        return tenure;
+    }
+
+    boolean isPaused() {
+        return known == null || known.isPaused();
+    }
+
+    /** Takes over a newer state of the records. After a failure, the next call starts anew. */
+    void update(Agenda agenda) {
+        Agenda earlier = known;
+        known = null;
+        if (earlier == null) {
+            fresh.clear();
+            delayed.clear();
+            delayedByPath.clear();
+        }
+        agenda.changesSince(earlier, this::set);
+        known = agenda;
+    }
+
+    private void set(String path, Agenda.@Nullable Entry entry) {
+        Delayed old = delayedByPath.remove(path);
+        if (old != null) {
+            delayed.remove(old);
+        }
+        // An open call of this tenure is running, or was never started because the answer of the store was lost.
+        boolean isOpenElsewhere = entry != null && entry.openLease() != 0 && entry.openLease() != tenure;
+        if (entry != null && !entry.hasFailed() && !isOpenElsewhere) {
+            fresh.add(path);
+            return;
+        }
+        fresh.remove(path);
+        if (entry != null) {
+            long ready = isOpenElsewhere ? entry.openTimeout().toNanos() : elapsed() + backoffLeft(entry.nextTry());
+            Delayed next = new Delayed(ready, path);
+            delayed.add(next);
+            delayedByPath.put(path, next);
+        }
+    }
+
+    /** The time may be that of another machine's clock. */
+    private long backoffLeft(@Nullable Instant nextTry) {
+        Duration left = nextTry == null ? Duration.ZERO : Duration.between(clock.instant(), nextTry);
+        return left.isNegative() ? 0 : (left.compareTo(backoffMax) > 0 ? backoffMax : left).toNanos();
+    }
+
+    /** Returns the first targets that have not failed. */
+    List<String> fresh(int limit, Predicate<String> isBusy) {
+        return fresh.stream().filter(isBusy.negate()).limit(Math.max(0, limit)).toList();
+    }
+
+    /** Returns the first targets whose delay is over. */
+    List<String> retries(int limit, Predicate<String> isBusy) {
+        long now = elapsed();
+        return delayed.stream()
+                .takeWhile(each -> each.readyNanos <= now)
+                .map(Delayed::path)
+                .filter(isBusy.negate())
+                .limit(Math.max(0, limit))
+                .toList();
+    }
+
+    /** Returns the time until the next delay is over, which may be negative; {@link Long#MAX_VALUE} if there is none. */
+    long nanosToRetry(Predicate<String> isBusy) {
+        return delayed.stream()
+                .filter(each -> !isBusy.test(each.path))
+                .mapToLong(each -> each.readyNanos - elapsed())
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private long elapsed() {
+        return SystemCalls.nanoTime() - beganNanos;
+    }
+}

@@ -1,0 +1,355 @@
+package io.revtree.reconciler;
+
+import io.revtree.CollectOptions;
+import io.revtree.ConfigRoot;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.Registration;
+import io.revtree.lease.LeaseKeeper;
+import io.revtree.ledger.Agenda;
+import io.revtree.ledger.Assignment;
+import io.revtree.ledger.Ledger;
+import io.revtree.ledger.LedgerEdit;
+import io.revtree.reconciler.Call.Outcome;
+import io.revtree.thread.Retries;
+import io.revtree.thread.SystemCalls;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread of one instance that records and begins calls. It works in rounds, each of them one transaction on the records:
+ *
+ * <ol>
+ *   <li>The records are compared with the head of the branch, which makes targets due.
+ *   <li>The outcomes of all calls that have ended are recorded.
+ *   <li>The holder of the lease applies the brakes, and records the beginning of as many calls as there are free slots.
+ * </ol>
+ *
+ * These calls start only after the commit. A round that fails is repeated with the same outcomes. Thread-safe.
+ */
+final class Engine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+
+    /** Time for which a cursor that only moved stays unsaved; every reader of the status repeats that comparison. */
+    private static final long CURSOR_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long AFTER_FAULT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long AFTER_FAULT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    private static final long AFTER_INTERRUPT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long COLLECTED_PER_SECOND_MAX = 50_000;
+
+    private final ConfigRoot root;
+    private final Ledger ledger;
+    private final Settings<?> settings;
+    private final LeaseKeeper lease;
+    private final OpenCalls calls;
+    private final Thread thread;
+    private final Queue<Outcome> arrived = new ConcurrentLinkedQueue<>();
+
+    private volatile Registration onClose = () -> {};
+    private volatile @Nullable Thread collector;
+    private volatile @Nullable String problem;
+    private volatile boolean isSignalled;
+    private volatile boolean isStopping;
+
+    // Used by the thread alone:
+    private final List<Outcome> unrecorded = new ArrayList<>();
+    private final RateLimit rate;
+    private final @Nullable DriftSweep sweep;
+    private @Nullable DueQueue queue;
+    private @Nullable Registration hints;
+    private @Nullable String pause;
+    private long cursorSavedNanos = SystemCalls.nanoTime();
+
+    Engine(ConfigRoot root, Ledger ledger, Settings<?> settings) {
+        this.root = root;
+        this.ledger = ledger;
+        this.settings = settings;
+        this.calls = new OpenCalls(ledger.name(), settings.concurrency());
+        this.lease = new LeaseKeeper(ledger.lease(), settings.instance(), ledger::register, () -> {
+            calls.watchAgain();
+            wake();
+        });
+        this.thread = SystemCalls.daemon(this::run, "revtree-reconciler-" + ledger.name());
+        this.rate = new RateLimit(settings.brakes().callsPerSecond());
+        Settings.Observing<?> observing = settings.observing();
+        this.sweep = observing == null ? null : new DriftSweep(observing.interval());
+    }
+
+    void start() {
+        onClose = ledger.onClose(() -> stop(Duration.ZERO));
+        calls.start();
+        thread.start();
+        lease.start();
+    }
+
+    boolean isActive() {
+        return lease.tenure() != 0;
+    }
+
+    @Nullable
+    String problem() {
+        String ofLease = lease.problem();
+        return ofLease != null ? ofLease : problem;
+    }
+
+    /** Stops in order. The thread lives on while a call ignores its interrupt, to record that call's end. */
+    void stop(Duration grace) {
+        isStopping = true;
+        wake();
+        SystemCalls.await(thread, TimeUnit.NANOSECONDS.convert(grace));
+        calls.abandonAll();
+        SystemCalls.await(thread, AFTER_INTERRUPT_NANOS);
+        lease.stop();
+        calls.watchAgain();
+        Thread collecting = collector;
+        if (collecting != null) {
+            collecting.interrupt();
+            SystemCalls.unpark(collecting);
+            SystemCalls.await(collecting, AFTER_INTERRUPT_NANOS);
+        }
+        onClose.close();
+    }
+
+    private void wake() {
+        isSignalled = true;
+        SystemCalls.unpark(thread);
+    }
+
+    private void run() {
+        long afterFault = AFTER_FAULT_NANOS_MIN;
+        while (!ledger.isClosed()) {
+            boolean isLast = isStopping;
+            isSignalled = false;
+            try {
+                round();
+                report(null);
+                afterFault = AFTER_FAULT_NANOS_MIN;
+                if (isLast && calls.isEmpty()) {
+                    break;
+                }
+                long wait = nanosToNextRound();
+                if (!isSignalled) {
+                    SystemCalls.parkNanos(this, wait);
+                }
+            } catch (RuntimeException | OutOfMemoryError e) {
+                if (isLast && calls.isEmpty()) {
+                    break;
+                }
+                report(e);
+                Retries.rest(afterFault);
+                afterFault = Math.min(2 * afterFault, AFTER_FAULT_NANOS_MAX);
+            }
+        }
+        if (hints != null) {
+            hints.close();
+        }
+        calls.abandonAll();
+        calls.close();
+    }
+
+    private void round() {
+        for (Outcome outcome = arrived.poll(); outcome != null; outcome = arrived.poll()) {
+            unrecorded.add(outcome);
+        }
+        long tenure = lease.tenure();
+        if (queue != null && queue.tenure() != tenure) {
+            queue = null;
+        }
+        if (tenure == 0 && unrecorded.isEmpty()) {
+            return;
+        }
+        listen();
+
+        Round round = new Round(tenure);
+        boolean savesCursor = isStopping || SystemCalls.nanoTime() - cursorSavedNanos >= CURSOR_NANOS;
+        Agenda agenda;
+        try {
+            agenda = ledger.edit(savesCursor, round::edit);
+        } catch (ReconcilerException e) {
+            if (FaultKind.of(e) == FaultKind.NOT_FOUND) {
+                forgetOutcomes();
+                if (tenure != 0 && !isStopping) {
+                    ledger.register();
+                }
+            }
+            throw e;
+        }
+        cursorSavedNanos = savesCursor ? SystemCalls.nanoTime() : cursorSavedNanos;
+        forgetOutcomes();
+        round.start();
+        follow(agenda, tenure, round.recordedLease);
+    }
+
+    private void forgetOutcomes() {
+        unrecorded.stream().filter(Outcome::isEnd).map(Outcome::call).forEach(calls::forget);
+        unrecorded.clear();
+    }
+
+    private void follow(Agenda agenda, long tenure, long recordedLease) {
+        if (tenure == 0) {
+            return;
+        }
+        if (recordedLease != tenure) {
+            lease.outbid(recordedLease);
+            calls.watchAgain();
+            return;
+        }
+        if (queue == null) {
+            LOG.info("Reconciler {}: this instance holds the lease", ledger.name());
+            queue = new DueQueue(tenure, ledger.clock(), settings.backoff().max());
+        }
+        queue.update(agenda);
+        String why = agenda.whyPaused(ledger.name());
+        if (why != null && pause == null) {
+            LOG.warn("Reconciler {} is {}", ledger.name(), why);
+        }
+        pause = why;
+    }
+
+    /** Registers for the store's hints. If that fails, the polls notice changes, and the next round registers again. */
+    private void listen() {
+        try {
+            hints = hints == null ? ledger.onChange(this::wake) : hints;
+        } catch (RuntimeException e) {
+            LOG.debug("Reconciler {} gets no hints of the store, and polls it", ledger.name(), e);
+        }
+    }
+
+    /** Returns the time until a call can begin, or else until the next poll. Everything else wakes the thread. */
+    private long nanosToNextRound() {
+        long poll = ledger.pollInterval().toNanos();
+        OpenCalls.Slots slots = calls.slots();
+        if (queue == null || queue.isPaused() || isStopping || slots.free() <= 0) {
+            return poll;
+        }
+        long work = queue.fresh(1, calls::has).isEmpty() ? poll : 0;
+        if (slots.slow() > 0) {
+            work = Math.min(work, queue.nanosToRetry(calls::has));
+            work = sweep == null ? work : Math.min(work, sweep.nanosToNext());
+        }
+        return Math.min(poll, Math.max(work, rate.nanosToNext()));
+    }
+
+    private void report(@Nullable Throwable fault) {
+        if (fault != null && problem == null && !ledger.isClosed()) {
+            LOG.warn("Reconciler {} cannot work, and keeps trying: {}", ledger.name(), fault.toString());
+            LOG.debug("Reconciler {} cannot work", ledger.name(), fault);
+        } else if (fault == null && problem != null) {
+            LOG.info("Reconciler {} works again", ledger.name());
+        }
+        problem = fault == null ? null : Objects.requireNonNullElse(fault.getMessage(), fault.toString());
+    }
+
+    private void collectGarbage() {
+        try {
+            var unused =
+                    root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(COLLECTED_PER_SECOND_MAX));
+        } catch (RuntimeException e) {
+            if (!isStopping) {
+                LOG.warn("Reconciler {} could not collect garbage: {}", ledger.name(), e.toString());
+            }
+        } finally {
+            collector = null;
+        }
+    }
+
+    /** One transaction: the calls that it is to begin, and those that its last run has begun. */
+    private final class Round {
+
+        private final long tenure;
+        private final List<String> retries;
+        private final List<String> fresh;
+        private final int observationsMax;
+
+        private long recordedLease;
+        private List<Assignment> begunRetries = List.of();
+        private List<Assignment> begunFresh = List.of();
+        private List<Assignment> observations = List.of();
+        private boolean collects;
+
+        /** Picks the calls. Retries come first, but never take the only slot from a fresh target. */
+        Round(long tenure) {
+            this.tenure = tenure;
+            OpenCalls.Slots slots = calls.slots();
+            int free = Math.min(slots.free(), rate.available());
+            if (queue == null || queue.isPaused() || isStopping || free <= 0) {
+                retries = List.of();
+                fresh = List.of();
+                observationsMax = 0;
+                return;
+            }
+            List<String> first = queue.fresh(free, calls::has);
+            int reserved = slots.free() == 1 && settings.concurrency() > 1 ? 0 : Math.min(1, first.size());
+            retries = queue.retries(Math.min(slots.slow(), free - reserved), calls::has);
+            fresh = first.subList(0, Math.min(first.size(), free - retries.size()));
+            observationsMax = sweep == null || sweep.nanosToNext() > 0
+                    ? 0
+                    : Math.max(0, Math.min(slots.slow(), free - fresh.size()) - retries.size());
+        }
+
+        void edit(LedgerEdit edit) {
+            unrecorded.forEach(outcome -> outcome.edit().accept(edit));
+            recordedLease = edit.claim(tenure);
+            boolean works = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
+            if (works) {
+                edit.brake(settings.brakes().failuresMax(), settings.brakes().allowsMassRemoval());
+            }
+            begunRetries = works ? begin(edit, retries) : List.of();
+            begunFresh = works ? begin(edit, fresh) : List.of();
+            observations = works && sweep != null && observationsMax > 0
+                    ? edit.observations(sweep.position(), observationsMax, calls::has)
+                    : List.of();
+            collects =
+                    works && settings.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
+        }
+
+        private List<Assignment> begin(LedgerEdit edit, List<String> paths) {
+            List<Assignment> begun = new ArrayList<>();
+            for (String path : paths) {
+                Assignment assignment = edit.begin(path, settings.timeout());
+                if (assignment != null) {
+                    begun.add(assignment);
+                }
+            }
+            return begun;
+        }
+
+        /** Starts what the committed transaction has begun. */
+        void start() {
+            start(begunRetries, false);
+            start(begunFresh, true);
+            start(observations, false);
+            if (sweep != null) {
+                sweep.passed(observations, observationsMax);
+            }
+            if (collects) {
+                Thread collecting = SystemCalls.daemon(Engine.this::collectGarbage, "revtree-collector");
+                collector = collecting;
+                collecting.start();
+            }
+        }
+
+        private void start(List<Assignment> assignments, boolean isFresh) {
+            for (Assignment assignment : assignments) {
+                calls.begin(new Call(ledger.name(), settings, assignment, isFresh, lease, tenure, outcome -> {
+                    arrived.add(outcome);
+                    wake();
+                }));
+            }
+            if (!assignments.isEmpty()) {
+                rate.take(assignments.size());
+                calls.watchAgain();
+            }
+        }
+    }
+}

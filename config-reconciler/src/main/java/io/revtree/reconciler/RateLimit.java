@@ -1,0 +1,40 @@
+package io.revtree.reconciler;
+
+import io.revtree.thread.SystemCalls;
+
+/** A token bucket for calls. It saves up a tenth of a second, so that one transaction can begin several. Not thread-safe. */
+final class RateLimit {
+
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double SAVED_SECONDS = 0.1;
+
+    private final double perSecond;
+
+    private double permits = 1;
+    private long filledNanos = SystemCalls.nanoTime();
+
+    /** @param perSecond infinite for no limit */
+    RateLimit(double perSecond) {
+        this.perSecond = perSecond;
+    }
+
+    /** Returns the number of calls that may begin now. */
+    int available() {
+        if (Double.isInfinite(perSecond)) {
+            return Integer.MAX_VALUE;
+        }
+        long now = SystemCalls.nanoTime();
+        double gained = (now - filledNanos) / NANOS_PER_SECOND * perSecond;
+        permits = Math.min(permits + gained, Math.max(1, perSecond * SAVED_SECONDS));
+        filledNanos = now;
+        return (int) permits;
+    }
+
+    void take(int calls) {
+        permits -= calls;
+    }
+
+    long nanosToNext() {
+        return available() > 0 ? 0 : (long) Math.ceil((1 - permits) / perSecond * NANOS_PER_SECOND);
+    }
+}

@@ -1,0 +1,314 @@
+package io.revtree.reconciler;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigRoot;
+import io.revtree.ledger.Ledger;
+import io.revtree.ledger.Ledgers;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One instance of a reconciler, which calls a {@link Driver} for each target until its device has the newest state. Any number of
+ * processes may start an instance with the same name; the one that holds the lease works. docs/reconcilers.md has the rules.
+ * Thread-safe.
+ *
+ * <pre>{@code
+ * Reconciler push = Reconciler.builder(root, "push", "/switches/*", Switch.class).start(target -> {
+ *     if (target.isRemoved()) devices.wipe(target.path());
+ *     else devices.push(target.wanted(), target.view().get("/profiles/office", Profile.class));
+ * });
+ * }</pre>
+ */
+public final class Reconciler implements AutoCloseable {
+
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private final String name;
+    private final Engine engine;
+
+    private Reconciler(String name, Engine engine) {
+        this.name = name;
+        this.engine = engine;
+    }
+
+    /**
+     * Begins to describe a reconciler.
+     *
+     * @param <M> the type of the targets
+     * @param root the tree, which must have format version 2; close the reconciler before it
+     * @param name the name under which its records are kept: up to 64 letters, digits, dots, hyphens and underscores
+     * @param pattern the nodes that are its targets, with {@code *} for any key; {@code **} is refused
+     * @param type the generated class of these nodes, or {@code Message}
+     * @return the builder
+     */
+    public static <M extends Message> Builder<M> builder(ConfigRoot root, String name, String pattern, Class<M> type) {
+        return new Builder<>(root, name, pattern, type);
+    }
+
+    /**
+     * Returns the name, by which {@link ConfigRoot#reconcilers} tells the status.
+     *
+     * @return the name
+     */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Returns whether this instance holds the lease, without asking the store.
+     *
+     * @return false for a standby, and after a stop
+     */
+    public boolean isActive() {
+        return engine.isActive();
+    }
+
+    /**
+     * Returns why this instance cannot work at the moment, such as a store that is away. It keeps trying. Failing targets and a pause
+     * are not such problems.
+     *
+     * @return the message; null if it works, or stands by
+     */
+    public @Nullable String problem() {
+        return engine.problem();
+    }
+
+    /**
+     * Stops in order: begins no further call, waits for the open ones, records their results and releases the lease, so that another
+     * instance takes over at once.
+     *
+     * @param grace how long open calls may go on; they are then interrupted, and get five more seconds
+     */
+    public void stop(Duration grace) {
+        engine.stop(grace);
+    }
+
+    /** Stops as {@link #stop} does, with a grace of ten seconds. */
+    @Override
+    public void close() {
+        stop(GRACE);
+    }
+
+    /** The response to drift. */
+    public enum OnDrift {
+        /** The status shows the drift, and the target waits for a change or a retry. */
+        REPORT,
+        /** The target is due at once. */
+        REPAIR
+    }
+
+    /**
+     * The settings of a reconciler. Not thread-safe.
+     *
+     * @param <M> the type of the targets
+     */
+    public static final class Builder<M extends Message> {
+
+        private static final int CONCURRENCY_MAX = 1_000;
+        private static final Duration LONGEST = Duration.ofDays(365);
+
+        private final ConfigRoot root;
+        private final String name;
+        private final String pattern;
+        private final Class<M> type;
+
+        private String branch;
+        private String instance = "";
+        private int concurrency = 16;
+        private Duration timeout = Duration.ofSeconds(30);
+        private Duration backoffFirst = Duration.ofSeconds(1);
+        private Duration backoffMax = Duration.ofMinutes(5);
+        private double callsPerSecond = Double.POSITIVE_INFINITY;
+        private long failuresMax = Long.MAX_VALUE;
+        private boolean allowsMassRemoval;
+        private boolean isSealed;
+        private boolean collectsGarbage = true;
+        private Settings.@Nullable Observing<M> observing;
+
+        private Builder(ConfigRoot root, String name, String pattern, Class<M> type) {
+            this.root = root;
+            this.name = Objects.requireNonNull(name, "the name is null");
+            this.pattern = Objects.requireNonNull(pattern, "the pattern is null");
+            this.type = Objects.requireNonNull(type, "the type is null");
+            this.branch = root.name();
+        }
+
+        /**
+         * Sets the branch to follow.
+         *
+         * @param name its name; by default that of the root
+         * @return this builder
+         */
+        public Builder<M> branch(String name) {
+            branch = Objects.requireNonNull(name, "the branch is null");
+            return this;
+        }
+
+        /**
+         * Sets the text by which the status names this instance.
+         *
+         * @param description up to 200 characters; by default the host and the id of the process
+         * @return this builder
+         */
+        public Builder<M> instance(String description) {
+            instance = Objects.requireNonNull(description, "the instance is null");
+            return this;
+        }
+
+        /**
+         * Sets the number of calls at a time. Retries and observations take at most half of them, and a call that is past its time-out
+         * takes none.
+         *
+         * @param calls from 1 to 1,000; 16 by default
+         * @return this builder
+         */
+        public Builder<M> concurrency(int calls) {
+            if (calls < 1 || calls > CONCURRENCY_MAX) {
+                throw new IllegalArgumentException(
+                        "the concurrency is from 1 to " + CONCURRENCY_MAX + ", not " + calls);
+            }
+            concurrency = calls;
+            return this;
+        }
+
+        /**
+         * Sets the time after which a call has failed and is interrupted.
+         *
+         * @param limit 30 seconds by default
+         * @return this builder
+         */
+        public Builder<M> timeout(Duration limit) {
+            timeout = checked("the time-out", limit);
+            return this;
+        }
+
+        /**
+         * Sets the pause after a failure. It doubles with each attempt, and is up to a fifth shorter by chance.
+         *
+         * @param first the pause after the first failure; one second by default
+         * @param max the longest pause; five minutes by default
+         * @return this builder
+         */
+        public Builder<M> backoff(Duration first, Duration max) {
+            if (checked("the first backoff", first).compareTo(checked("the longest backoff", max)) > 0) {
+                throw new IllegalArgumentException("the first backoff, " + first + ", is above the longest, " + max);
+            }
+            backoffFirst = first;
+            backoffMax = max;
+            return this;
+        }
+
+        /**
+         * Limits the rate at which calls and observations begin.
+         *
+         * @param rate calls per second, at least 0.001; by default there is no limit
+         * @return this builder
+         */
+        public Builder<M> callsPerSecond(double rate) {
+            if (!(rate >= 0.001)) {
+                throw new IllegalArgumentException("the rate is at least 0.001 calls per second, not " + rate);
+            }
+            callsPerSecond = rate;
+            return this;
+        }
+
+        /**
+         * Pauses the reconciler when some targets are failing at the same time.
+         *
+         * @param targets the number of targets, at least 1; by default it never pauses for failures
+         * @return this builder
+         */
+        public Builder<M> pauseAfterFailures(long targets) {
+            if (targets < 1) {
+                throw new IllegalArgumentException("a pause needs at least 1 failed target, not " + targets);
+            }
+            failuresMax = targets;
+            return this;
+        }
+
+        /**
+         * Sets whether more than half of at least ten targets may be removed at once.
+         *
+         * @param allow false by default: the reconciler pauses instead
+         * @return this builder
+         */
+        public Builder<M> allowMassRemoval(boolean allow) {
+            allowsMassRemoval = allow;
+            return this;
+        }
+
+        /**
+         * Sets whether calls get secrets as sealed texts.
+         *
+         * @param sealed false by default: they are revealed with the root's keyring, and a target for which that fails is not called
+         * @return this builder
+         */
+        public Builder<M> sealed(boolean sealed) {
+            isSealed = sealed;
+            return this;
+        }
+
+        /**
+         * Sets whether this reconciler collects the garbage of the store, which its own records leave. It prunes no history.
+         *
+         * @param collect true by default: hourly, unless it is idle. Give false if others collect regularly
+         * @return this builder
+         */
+        public Builder<M> collectGarbage(boolean collect) {
+            collectsGarbage = collect;
+            return this;
+        }
+
+        /**
+         * Looks for drift in all applied targets at an interval.
+         *
+         * @param interval the time from the beginning of one round to that of the next; the first begins within a minute
+         * @param response what happens to a target that has drifted
+         * @param check compares one device with its target
+         * @return this builder
+         */
+        public Builder<M> observe(Duration interval, OnDrift response, DriftCheck<M> check) {
+            observing = new Settings.Observing<>(
+                    checked("the interval", interval),
+                    Objects.requireNonNull(response, "the response is null"),
+                    Objects.requireNonNull(check, "the check is null"));
+            return this;
+        }
+
+        private static Duration checked(String what, Duration time) {
+            if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(LONGEST) > 0) {
+                throw new IllegalArgumentException(what + " is from 1 ms to 365 days, not " + time);
+            }
+            return time;
+        }
+
+        /**
+         * Registers the reconciler in the store, and starts this instance. Its threads do not keep the JVM alive.
+         *
+         * @param driver applies one target
+         * @return the instance, which begins to work once it holds the lease
+         * @throws io.revtree.ReconcilerException if the name is in use with another pattern or branch
+         * @throws io.revtree.UnreadableTreeException if the tree has format version 1
+         * @throws io.revtree.ConfigException if the name is not allowed, the branch does not exist, or the pattern cannot match nodes
+         *     of the type
+         */
+        public Reconciler start(Driver<M> driver) {
+            Settings<M> settings = new Settings<>(
+                    type,
+                    Objects.requireNonNull(driver, "the driver is null"),
+                    instance,
+                    concurrency,
+                    timeout,
+                    new Settings.Backoff(backoffFirst, backoffMax),
+                    new Settings.Brakes(callsPerSecond, failuresMax, allowsMassRemoval),
+                    isSealed,
+                    collectsGarbage,
+                    observing);
+            Ledger ledger = ((Ledgers) root.reconcilers()).register(name, pattern, branch, type);
+            Engine engine = new Engine(root, ledger, settings);
+            engine.start();
+            return new Reconciler(name, engine);
+        }
+    }
+}

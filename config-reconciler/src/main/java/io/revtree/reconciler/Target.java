@@ -1,0 +1,83 @@
+package io.revtree.reconciler;
+
+import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call for one target: a node of the reconciler's pattern, with all nodes below it. Secrets are revealed, unless the reconciler
+ * asks for {@link Reconciler.Builder#sealed sealed texts}. Thread-safe, and valid until the call ends.
+ *
+ * @param <M> the type of the node
+ */
+public interface Target<M extends Message> {
+
+    /**
+     * Returns the path of the node.
+     *
+     * @return the path in the tree's own spelling
+     */
+    String path();
+
+    /**
+     * Returns whether the tree does not have the node any more.
+     *
+     * @return true if the device is to be wiped
+     */
+    boolean isRemoved();
+
+    /**
+     * Returns the state that the device is to have.
+     *
+     * @return the node with everything below it
+     * @throws IllegalStateException if the target {@link #isRemoved is removed}
+     */
+    M wanted();
+
+    /**
+     * Returns the state of the last successful call. After a failure the device may have any state, so this is not a safe base for
+     * sending only a difference unless {@link #isCertain} is true.
+     *
+     * @return the node with everything below it; null if no call has succeeded, also for a removed target
+     */
+    @Nullable
+    M applied();
+
+    /**
+     * Returns whether the device is known to have the {@link #applied} state.
+     *
+     * @return false after a failure, a time-out, a crash, drift or a retry, and if no call has succeeded
+     */
+    boolean isCertain();
+
+    /**
+     * Returns the whole tree at {@link #commit}. Reads through it are recorded, also those of absent nodes and listings, and the
+     * target is due again when one of them would have another result.
+     *
+     * @return the view, whose paths begin at the root
+     */
+    ConfigView view();
+
+    /**
+     * Returns the commit that all reads of this call see.
+     *
+     * @return its id
+     */
+    CommitId commit();
+
+    /**
+     * Returns the number of this attempt to apply the present state.
+     *
+     * @return 1 for the first call after a success or a change; 0 for an observation
+     */
+    int attempt();
+
+    /**
+     * Returns the number of this call, for devices that can fence: a device that refuses numbers below the highest that it has seen
+     * is safe from a late call of a former instance.
+     *
+     * @return a number above those of all earlier calls of this reconciler; 0 for an observation
+     */
+    long number();
+}
