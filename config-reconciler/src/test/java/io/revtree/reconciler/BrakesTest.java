@@ -1,0 +1,141 @@
+package io.revtree.reconciler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.ConfigRoot;
+import io.revtree.campus.Campus;
+import io.revtree.status.TargetStatus.State;
+import io.revtree.store.KvStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Pauses, and the limit of the rate. */
+class BrakesTest extends Campuses {
+
+    private static void remove(ConfigRoot root, int from, int to) {
+        root.transactVoid(edits -> IntStream.range(from, to).forEach(i -> edits.remove(path("s" + i))));
+    }
+
+    @Test
+    void removingMoreThanHalfOfTenTargetsPausesUntilAResume() {
+        ConfigRoot root = create(10);
+        start(root);
+        arrived(root);
+
+        remove(root, 0, 6);
+        await(() -> status(root).paused() != null);
+
+        assertThat(status(root).paused()).contains("6 of 10", "revtree resume push");
+        assertThat(calls()).isEmpty();
+        root.reconcilers().resume("push");
+        assertThat(arrived(root)).hasSize(6);
+    }
+
+    @Test
+    void halfOfTheTargetsOrAllOfFewerThanTenAreRemovedWithoutAPause() {
+        ConfigRoot root = create(10);
+        start(root);
+        arrived(root);
+
+        remove(root, 0, 5);
+        assertThat(arrived(root)).hasSize(5);
+        remove(root, 5, 10);
+        assertThat(arrived(root)).hasSize(5);
+    }
+
+    @Test
+    void theBrakeOnRemovalsCanBeSwitchedOff() {
+        ConfigRoot root = create(10);
+        start(push(root).allowMassRemoval(true), target -> {});
+        arrived(root);
+
+        root.remove("/sites/a");
+
+        assertThat(arrived(root)).hasSize(10);
+    }
+
+    @Test
+    void theEndOfAnOperatorsPauseDoesNotAcceptAMassRemoval() {
+        ConfigRoot root = create(10);
+        start(root);
+        arrived(root);
+        root.reconcilers().pause("push", "anna");
+        root.remove("/sites/a");
+        root.reconcilers().retryAll("push");
+        assertThat(status(root).paused()).startsWith("paused by anna");
+
+        root.reconcilers().resume("push");
+
+        await(() -> status(root).paused() != null);
+        root.revert("main");
+        root.reconcilers().resume("push");
+        assertThat(arrived(root)).isEmpty();
+    }
+
+    @Test
+    void someFailedTargetsPauseAndDoNotCountAgainAfterAResume() {
+        ConfigRoot root = create(5);
+        start(push(root).concurrency(1).pauseAfterFailures(2), target -> {
+            throw new PermanentFailure("refused");
+        });
+
+        await(() -> status(root).paused() != null);
+        assertThat(status(root).paused()).contains("too many targets failed (2 now)");
+        assertThat(calls()).hasSize(2);
+
+        root.reconcilers().resume("push");
+        await(() -> status(root).paused() != null);
+        assertThat(calls()).hasSize(2);
+    }
+
+    @Test
+    void callsBeginNoFasterThanTheRate() {
+        ConfigRoot root = create(4);
+        List<Long> times = new CopyOnWriteArrayList<>();
+        long began = System.nanoTime();
+        start(push(root).callsPerSecond(10), target -> times.add(System.nanoTime()));
+        arrived(root);
+
+        assertThat(Duration.ofNanos(times.get(3) - began)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
+    }
+
+    @Test
+    void inACopyAReconcilerIsPausedAndAllItsTargetsAreDue() {
+        ConfigRoot root = create(2);
+        start(root);
+        arrived(root);
+        KvStore other = newStore();
+        ConfigRoot.copy(store, other);
+        ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
+
+        assertThat(status(copy).paused()).contains("a copy");
+        assertThat(status(copy).instance()).isNull();
+        assertThat(status(copy, "s0").state()).isEqualTo(State.DUE);
+        Reconciler push = start(copy);
+        await(push::isActive);
+        assertThat(status(copy).due()).isEqualTo(2);
+        assertThat(status(copy).paused()).contains("a copy");
+
+        copy.reconcilers().resume("push");
+        assertThat(arrived(copy)).containsExactly("s0", "s1");
+        assertThat(status(root).paused()).isNull();
+    }
+
+    @Test
+    void aCopyThatIsResumedBeforeAnInstanceStartsStaysResumed() {
+        ConfigRoot root = create(2);
+        start(root);
+        arrived(root);
+        KvStore other = newStore();
+        ConfigRoot.copy(store, other);
+        ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
+
+        copy.reconcilers().resume("push");
+        start(copy);
+
+        assertThat(arrived(copy)).containsExactly("s0", "s1");
+    }
+}
