@@ -242,7 +242,7 @@ class SecretsTest extends Campuses {
         ConfigRoot after = keyHolder();
         after.put(path("s0"), withPassword("new"));
 
-        start(push(after), Target::applied);
+        start(push(after), target -> assertThat(target.applied()).isNotNull());
 
         assertThat(arrived(after)).containsExactly("s0");
     }
