@@ -27,6 +27,7 @@ class PackageOrderTest {
             CLI + ".read",
             CLI + ".write",
             CLI + ".refs",
+            CLI + ".status",
             CLI + ".edit",
             CLI + ".admin.schema",
             CLI + ".admin",

@@ -35,6 +35,10 @@ final class Answers {
         return answer.has(name) ? answer.get(name).getAsString() : "";
     }
 
+    static String target(JsonObject target) {
+        return String.join(" ", text(target, "path"), text(target, "state"), text(target, "error"));
+    }
+
     static String commit(JsonObject commit) {
         return text(commit, "author") + ": "
                 + text(commit, "message").lines().findFirst().orElse("");

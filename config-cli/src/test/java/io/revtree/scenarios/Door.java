@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One way into a tree, for one caller. Changes, conflicts and violations are lines as the shell prints them; a commit is its author
@@ -88,6 +89,20 @@ interface Door {
     void setRef(Ref kind, String name, String revision);
 
     void deleteRef(Ref kind, String name);
+
+    /** Returns the status of a reconciler. Members that are zero may be absent. */
+    JsonObject status(String reconciler);
+
+    /** Returns the targets that are not applied, each as its path, state and error. */
+    List<String> pending(String reconciler);
+
+    /** Returns whether a commit has arrived at all targets. */
+    boolean hasArrived(String reconciler, String revision);
+
+    /** Makes a target due; with null, all that have failed. */
+    void retry(String reconciler, @Nullable String path);
+
+    void setPaused(String reconciler, boolean isPaused);
 
     /** Waits for so many changes after a commit, and returns each as in {@code anna: UPDATE /services/db}. */
     List<String> watch(String pattern, String from, int count);

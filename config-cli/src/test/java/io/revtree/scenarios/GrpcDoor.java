@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The service of {@code tree.proto}, by the client of grpc-java. Messages are written and read as JSON, with the types that the
@@ -207,6 +208,46 @@ final class GrpcDoor implements Door {
     @Override
     public void deleteRef(Ref kind, String name) {
         call(kind == Ref.TAG ? "DeleteTag" : "DeleteBranch", Map.of("name", name), "main");
+    }
+
+    @Override
+    public JsonObject status(String reconciler) {
+        return call("GetReconciler", Map.of("name", reconciler), "main");
+    }
+
+    @Override
+    public List<String> pending(String reconciler) {
+        return pages(
+                        "ListTargets",
+                        Map.<String, Object>of("name", reconciler, "pending", true, "limit", PAGE_SIZE),
+                        "main",
+                        "targets")
+                .map(Answers::target)
+                .toList();
+    }
+
+    @Override
+    public boolean hasArrived(String reconciler, String revision) {
+        return list(
+                        call(
+                                "ListArrivals",
+                                Map.<String, Object>of("name", reconciler, "rev", List.of(revision)),
+                                "main"),
+                        "arrivals")
+                .allMatch(arrival -> arrival.has("complete"));
+    }
+
+    @Override
+    public void retry(String reconciler, @Nullable String path) {
+        call(
+                "RetryTargets",
+                Map.<String, Object>of("name", reconciler, "path", Objects.toString(path, ""), "all", path == null),
+                "main");
+    }
+
+    @Override
+    public void setPaused(String reconciler, boolean isPaused) {
+        call(isPaused ? "PauseReconciler" : "ResumeReconciler", Map.of("name", reconciler), "main");
     }
 
     @Override

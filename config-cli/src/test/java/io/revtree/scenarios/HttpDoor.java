@@ -20,6 +20,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP API, by the client of the JDK.
@@ -151,6 +152,35 @@ record HttpDoor(URI server, String token) implements Door {
 
     private static String route(Ref kind) {
         return kind == Ref.TAG ? "/v1/tags" : "/v1/branches";
+    }
+
+    @Override
+    public JsonObject status(String reconciler) {
+        return read("/v1/reconcilers/" + reconciler);
+    }
+
+    @Override
+    public List<String> pending(String reconciler) {
+        return pages("/v1/reconcilers/" + reconciler + "/targets", "&pending", "items")
+                .map(Answers::target)
+                .toList();
+    }
+
+    @Override
+    public boolean hasArrived(String reconciler, String revision) {
+        return list(read("/v1/reconcilers/" + reconciler + "/arrivals" + query(and("rev", revision))), "items")
+                .allMatch(arrival -> arrival.get("complete").getAsBoolean());
+    }
+
+    @Override
+    public void retry(String reconciler, @Nullable String path) {
+        json(send(
+                "POST", "/v1/reconcilers/" + reconciler + "/retry" + query(path == null ? "&all" : and("path", path))));
+    }
+
+    @Override
+    public void setPaused(String reconciler, boolean isPaused) {
+        json(send("POST", "/v1/reconcilers/" + reconciler + (isPaused ? "/pause" : "/resume")));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shell, by command lines, stdout, stderr and exit codes.
@@ -169,6 +171,47 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     private static String command(Ref kind) {
         return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public JsonObject status(String reconciler) {
+        return statusLines("status", reconciler, "--json").get(0);
+    }
+
+    @Override
+    public List<String> pending(String reconciler) {
+        return statusLines("status", reconciler, "--json", "--pending").stream()
+                .map(Answers::target)
+                .toList();
+    }
+
+    @Override
+    public boolean hasArrived(String reconciler, String revision) {
+        Result printed = shell.run("status", reconciler, "--wait", revision, "--timeout", "0s");
+        if (printed.out().isEmpty()) {
+            succeeded(printed);
+        }
+        return printed.code() == 0;
+    }
+
+    @Override
+    public void retry(String reconciler, @Nullable String path) {
+        succeeded(shell.run("retry", reconciler, path == null ? "--all" : path));
+    }
+
+    @Override
+    public void setPaused(String reconciler, boolean isPaused) {
+        succeeded(shell.run(isPaused ? "pause" : "resume", reconciler));
+    }
+
+    /** Returns the objects that a command has printed. Its exit code 1 is a refusal only if there are none. */
+    private List<JsonObject> statusLines(String... words) {
+        Result printed = shell.run(words);
+        return (printed.out().isEmpty() ? succeeded(printed) : printed)
+                .out()
+                .lines()
+                .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                .toList();
     }
 
     @Override

@@ -46,8 +46,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ShellParityTest {
 
-    private static final List<String> SCRIPTS =
-            List.of("reading", "writing", "merging", "values", "schemas", "pruned", "large", "rules", "secrets");
+    private static final List<String> SCRIPTS = List.of(
+            "reading", "writing", "merging", "values", "schemas", "pruned", "large", "rules", "secrets", "reconcilers");
 
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
@@ -137,6 +137,14 @@ class ShellParityTest {
         stage = STAGES.nextWithSecrets();
         caller = "ada";
         run("secrets");
+    }
+
+    @Test
+    void bothShellsShowAndSteerReconcilersAlike() throws IOException {
+        stage.reconcile("push", "/services/*", "refused\nin line 2", "/services/db");
+        stage.reconcile("audit", "/services/*/ports/*", "");
+        caller = "ada";
+        run("reconcilers");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.revtree.scenarios;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -10,9 +11,13 @@ import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.reconciler.PermanentFailure;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -22,10 +27,12 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,6 +167,26 @@ final class Stage implements AutoCloseable {
     /** Returns {@code app.proto} with further fields of a service. */
     static String schemaWith(String declarations) {
         return resource("app.proto").replace("// later fields", declarations);
+    }
+
+    /** Runs a reconciler until it has called each due target, and stops it. Some targets fail for good with an error. */
+    void reconcile(String name, String pattern, String error, String... failing) {
+        try (ConfigRoot root = open();
+                Reconciler running = Reconciler.builder(root, name, pattern, Message.class)
+                        .start(target -> {
+                            if (List.of(failing).contains(target.path())) {
+                                throw new PermanentFailure(error);
+                            }
+                        })) {
+            long began = System.nanoTime();
+            while (!root.reconcilers().targets(name, TargetQuery.PENDING).stream()
+                    .allMatch(target -> target.state() == TargetStatus.State.FAILED)) {
+                assertThat(Duration.ofNanos(System.nanoTime() - began))
+                        .as("%s", running.problem())
+                        .isLessThan(Duration.ofMinutes(2));
+                LockSupport.parkNanos(2_000_000);
+            }
+        }
     }
 
     /** Opens the tree as a program does. */

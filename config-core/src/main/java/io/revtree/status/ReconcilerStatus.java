@@ -37,6 +37,15 @@ public record ReconcilerStatus(
         @Nullable String problem) {
 
     /**
+     * Returns the number of targets that have the newest state.
+     *
+     * @return the targets that are not due and have not drifted
+     */
+    public long applied() {
+        return targets - due - drifted;
+    }
+
+    /**
      * Returns whether every target has the newest state.
      *
      * @return false if a target is due or has drifted, or if there is a problem

@@ -4,9 +4,9 @@ package io.revtree.server;
 public enum Role {
     /** Read the tree, its history and the metrics, and watch. */
     READ,
-    /** Commit, and set tags and branches. */
+    /** Commit, set tags and branches, and retry the targets of reconcilers. */
     WRITE,
-    /** Read and write the store itself, as command lines on other machines do. */
+    /** Read and write the store itself, as command lines on other machines do, and pause and resume reconcilers. */
     ADMIN;
 
     /** Returns whether this role may do what another one may. */

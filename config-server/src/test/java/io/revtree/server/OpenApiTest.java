@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
+import io.revtree.ledger.Ledgers;
 import io.revtree.server.http.Route;
 import io.revtree.server.login.Sessions;
 import io.revtree.server.resource.LoginResource;
@@ -153,7 +154,7 @@ class OpenApiTest {
         return operations().filter(operation -> !PROBES.contains(operation.path));
     }
 
-    /** Makes the revisions that the examples name. */
+    /** Makes the revisions and the reconciler that the examples name. */
     @BeforeEach
     void makeRevisions() {
         network.root.tag("before-upgrade", "main");
@@ -165,6 +166,7 @@ class OpenApiTest {
         network.root.update(
                 "/devices/olt-01",
                 Device.newBuilder().setId("olt-01").setVlan(10).build());
+        ((Ledgers) network.root.reconcilers()).register("push", "/devices/*", "main", Device.class);
     }
 
     @AfterEach
@@ -199,7 +201,7 @@ class OpenApiTest {
                 .filter(route -> !NOT_DESCRIBED.contains(route))
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(operations().map(operation -> operation.path.replaceAll("/\\{.*", "")))
+        assertThat(operations().map(operation -> operation.path.replaceAll("/\\{(?!name}).*", "")))
                 .hasSameElementsAs(routes);
     }
 

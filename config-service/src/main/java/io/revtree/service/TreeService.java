@@ -14,6 +14,7 @@ import io.revtree.json.JsonCodec;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
+import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,13 @@ public interface TreeService {
      * @param branch the name of the branch; null for {@link #branch()}
      */
     Feed feed(@Nullable String branch, String pattern);
+
+    /**
+     * Returns the reconcilers of the tree, in whichever process they run.
+     *
+     * @return the reconcilers; at a server, the author of a pause is the caller
+     */
+    Reconcilers reconcilers();
 
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);

@@ -11,7 +11,7 @@ public final class Author {
     @Option(
             names = "--author",
             paramLabel = "NAME",
-            description = "The author of the commit; by default REVTREE_AUTHOR, or the name of the user.")
+            description = "The author of the change; by default REVTREE_AUTHOR, or the name of the user.")
     private @Nullable String author;
 
     boolean isGiven() {

@@ -46,16 +46,20 @@ public abstract class ServiceCommand extends TreeCommand {
         return open(null, key, key::read);
     }
 
-    /** Opens the tree for a change of tags or branches, which has no author. */
+    /** Opens the tree for a change of tags, branches or reconcilers, which has no author. */
     protected final TreeConnection openToWrite() {
         return address().open(namedBranch(), "", this::note);
     }
 
+    /** Opens the tree for a change that has an author, but makes no commit on a branch. */
+    protected final TreeConnection openToWrite(Author author) {
+        refuseAtServer(author);
+        return openToWrite();
+    }
+
     /** Opens the tree for a commit, or for its dry run. */
     protected final TreeConnection openToCommit(Author author, KeyFileOption key, boolean isDryRun) {
-        if (author.isGiven() && address() instanceof ServerAddress) {
-            throw usage("at a server, the owner of the token is the author; leave out --author");
-        }
+        refuseAtServer(author);
         TreeConnection tree = open(isDryRun ? null : author.name(terminal()), key, key::readForCommit);
         try {
             if (key.namesFile()) {
@@ -65,6 +69,12 @@ public abstract class ServiceCommand extends TreeCommand {
         } catch (RuntimeException e) {
             tree.close();
             throw e;
+        }
+    }
+
+    private void refuseAtServer(Author author) {
+        if (author.isGiven() && address() instanceof ServerAddress) {
+            throw usage("at a server, the owner of the token is the author; leave out --author");
         }
     }
 

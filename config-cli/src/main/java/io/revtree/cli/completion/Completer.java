@@ -4,6 +4,7 @@ import io.revtree.cli.command.TreeAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.request.RefKind;
+import io.revtree.status.ReconcilerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -154,6 +155,10 @@ final class Completer {
                 inTree(word, tree -> Stream.concat(refs(tree, RefKind.BRANCH, word), refs(tree, RefKind.TAG, word)));
             case "PATH", "NEW_PATH", "CONTAINER", "PATTERN" ->
                 inTree("", tree -> PathCompletion.of(tree, word).stream());
+            case "RECONCILER" ->
+                inTree(
+                        word,
+                        tree -> tree.service().reconcilers().list().stream().map(ReconcilerStatus::name));
             case "SIDE[:PATH]" -> sides(word);
             case "FIELD" -> fields(word, false);
             case "FIELD=VALUE" -> fields(word, true);

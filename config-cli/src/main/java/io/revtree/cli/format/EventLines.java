@@ -1,6 +1,5 @@
 package io.revtree.cli.format;
 
-import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.FoundNode;
@@ -9,9 +8,6 @@ import io.revtree.service.TreeState;
 import io.revtree.service.WatchEvent;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.Search;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,19 +63,12 @@ public final class EventLines {
         print(state.commit(), line -> line.name("kind").value("RESYNC"));
     }
 
-    /** Writer of the members of a line that follow those of its commit. */
-    private interface Members {
-        void write(JsonWriter line) throws IOException;
-    }
-
-    private void print(Commit commit, Members members) {
+    private void print(Commit commit, JsonLine.Members members) {
         if (left == 0) {
             return;
         }
         left--;
-        StringWriter text = new StringWriter();
-        try (JsonWriter line = new JsonWriter(text)) {
-            line.beginObject();
+        out.line(JsonLine.of(line -> {
             line.name("commit").value(commit.id().toString());
             line.name("time").value(commit.time().toString());
             String age = out.style().age(commit.time());
@@ -89,10 +78,6 @@ public final class EventLines {
             line.name("author").value(commit.author());
             line.name("message").value(commit.message());
             members.write(line);
-            line.endObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        out.line(text.toString());
+        }));
     }
 }

@@ -3,6 +3,7 @@ package io.revtree.cli.terminal;
 import io.revtree.value.ChangeLines;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +106,15 @@ public final class Style implements ChangeLines.Highlighter {
     /** Returns how long ago a moment was, as {@code 3 minutes ago}; null in plain text. */
     public @Nullable String age(Instant time) {
         return now == null ? null : age(Duration.between(time, now));
+    }
+
+    /** Returns a past or future moment for a sentence: {@code 3 minutes ago} or {@code in 20 seconds} for a person, otherwise exact. */
+    public String moment(Instant time) {
+        if (now == null) {
+            return "at " + time.truncatedTo(ChronoUnit.SECONDS);
+        }
+        String age = age(Duration.between(time, now).abs());
+        return time.isAfter(now) ? age.replaceFirst("(.*) ago", "in $1").replace("just now", "now") : age;
     }
 
     /** Returns a time in the largest unit of which there are at least two. */

@@ -26,13 +26,19 @@ import io.revtree.v1.TreeProtos.DiffRequest;
 import io.revtree.v1.TreeProtos.FindRequest;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.GetSchemaRequest;
+import io.revtree.v1.TreeProtos.GetTargetRequest;
 import io.revtree.v1.TreeProtos.GetTransactionRequest;
+import io.revtree.v1.TreeProtos.ListArrivalsRequest;
+import io.revtree.v1.TreeProtos.ListReconcilersRequest;
 import io.revtree.v1.TreeProtos.ListReferencesRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.ListRequest;
+import io.revtree.v1.TreeProtos.ListTargetsRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
+import io.revtree.v1.TreeProtos.ReconcilerRequest;
 import io.revtree.v1.TreeProtos.RestoreRequest;
+import io.revtree.v1.TreeProtos.RetryTargetsRequest;
 import io.revtree.v1.TreeProtos.SealRequest;
 import io.revtree.v1.TreeProtos.SearchRequest;
 import io.revtree.v1.TreeProtos.SetRefRequest;
@@ -52,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of the methods of {@code revtree.v1.Tree}. A new method is an {@code rpc} in {@code tree.proto}, a line here,
- * and a translation in {@link Reads} or {@link Writes}.
+ * and a translation in {@link Reads}, {@link Writes} or {@link ReconcilerCalls}.
  */
 final class TreeMethods {
 
@@ -88,6 +94,15 @@ final class TreeMethods {
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
                 write("CreateBranch", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.BRANCH)),
                 write("DeleteBranch", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.BRANCH)),
+                read("ListReconcilers", ListReconcilersRequest.getDefaultInstance(), ReconcilerCalls::list),
+                read("GetReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::status),
+                read("ListTargets", ListTargetsRequest.getDefaultInstance(), ReconcilerCalls::targets),
+                read("GetTarget", GetTargetRequest.getDefaultInstance(), ReconcilerCalls::target),
+                read("ListArrivals", ListArrivalsRequest.getDefaultInstance(), ReconcilerCalls::arrivals),
+                write("RetryTargets", RetryTargetsRequest.getDefaultInstance(), ReconcilerCalls::retry),
+                admin("PauseReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::pause),
+                admin("ResumeReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::resume),
+                admin("ForgetReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::forget),
                 stream("Diff", DiffRequest.getDefaultInstance(), Reads::diff),
                 stream("Check", CheckRequest.getDefaultInstance(), Reads::check),
                 stream("ListReferences", ListReferencesRequest.getDefaultInstance(), Reads::references),
@@ -137,9 +152,19 @@ final class TreeMethods {
 
     private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(
             String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
+        return write(Role.WRITE, name, prototype, translation);
+    }
+
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> admin(
+            String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
+        return write(Role.ADMIN, name, prototype, translation);
+    }
+
+    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(
+            Role role, String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
         return method(name, prototype, (request, out) -> {
             Exchange exchange = Exchange.current();
-            exchange.caller().require(Role.WRITE);
+            exchange.caller().require(role);
             ReplyRoom.neverRefuse(exchange.request());
             refuseConditions(exchange.request().getHeaders());
             Fields.refuseUnknown(request);

@@ -39,7 +39,7 @@ public final class TreeMessages {
                 .build();
     }
 
-    private static Timestamp time(Instant time) {
+    static Timestamp time(Instant time) {
         return Timestamp.newBuilder()
                 .setSeconds(time.getEpochSecond())
                 .setNanos(time.getNano())

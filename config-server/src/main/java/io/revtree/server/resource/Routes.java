@@ -34,7 +34,7 @@ public final class Routes {
     /** The routes of each path, in the order of the table. */
     private final Map<String, List<Route>> byPath;
 
-    /** One route for each path that also stands for those below it. */
+    /** One route for each path that stands for many. */
     private final List<Route> wide;
 
     /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
@@ -74,6 +74,15 @@ public final class Routes {
                 new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
                 new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
                 new Route("GET", "/v1/divergence", READ, RefsResource::divergence),
+                new Route("GET", "/v1/reconcilers", READ, ReconcilersResource::list),
+                new Route("GET", "/v1/reconcilers/{name}", READ, ReconcilersResource::status),
+                new Route("DELETE", "/v1/reconcilers/{name}", ADMIN, ReconcilersResource::forget),
+                new Route("GET", "/v1/reconcilers/{name}/targets", READ, ReconcilersResource::targets),
+                new Route("GET", "/v1/reconcilers/{name}/target", READ, ReconcilersResource::target),
+                new Route("GET", "/v1/reconcilers/{name}/arrivals", READ, ReconcilersResource::arrivals),
+                new Route("POST", "/v1/reconcilers/{name}/retry", WRITE, ReconcilersResource::retry),
+                new Route("POST", "/v1/reconcilers/{name}/pause", ADMIN, ReconcilersResource::pause),
+                new Route("POST", "/v1/reconcilers/{name}/resume", ADMIN, ReconcilersResource::resume),
                 new Route("GET", "/v1/watch", READ, watches::watch),
                 new Route("GET", "/v1/caller", READ, ServerResource::caller),
                 new Route("POST", "/v1/login", READ, login::begin),

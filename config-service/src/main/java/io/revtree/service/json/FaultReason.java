@@ -16,6 +16,7 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.NotAContainerException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.ReadOnlyFieldException;
+import io.revtree.ReconcilerException;
 import io.revtree.RejectedChangeException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.RuleViolationException;
@@ -64,6 +65,9 @@ public enum FaultReason {
                     ? new CorruptObjectException(problem)
                     : new CorruptObjectException(path, new CorruptObjectException(problem))),
 
+    NO_SUCH_RECONCILER_OR_TARGET(FaultKind.NOT_FOUND),
+    RECONCILER_CONFLICT(FaultKind.CONFLICT),
+
     // These have further members.
     CONFLICTS(MergeConflictException.class),
     SHIFTED_ELEMENT(ShiftedElementException.class),
@@ -79,6 +83,11 @@ public enum FaultReason {
     FaultReason(RequestException.Reason reason) {
         this.test = fault -> fault instanceof RequestException refused && refused.reason() == reason;
         this.create = (path, problem) -> new RequestException(reason, problem);
+    }
+
+    FaultReason(FaultKind ofReconciler) {
+        this.test = fault -> fault instanceof ReconcilerException && FaultKind.of(fault) == ofReconciler;
+        this.create = (path, problem) -> new ReconcilerException(ofReconciler, problem);
     }
 
     FaultReason(Class<? extends ConfigException> type, BiFunction<String, String, ConfigException> create) {

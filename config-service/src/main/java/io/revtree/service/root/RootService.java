@@ -25,6 +25,7 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -195,6 +196,11 @@ public final class RootService implements TreeService {
     @Override
     public Feed feed(@Nullable String branch, String pattern) {
         return new BranchFeed(root, branch(branch), pattern, codec);
+    }
+
+    @Override
+    public Reconcilers reconcilers() {
+        return root.reconcilers();
     }
 
     @Override

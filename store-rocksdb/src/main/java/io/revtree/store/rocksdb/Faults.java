@@ -39,7 +39,8 @@ final class Faults {
         if (text.contains("While lock file") || text.contains("Failed to create lock file")) {
             return new StoreUnavailableException(
                     folder + " is held by " + folder.owner()
-                            + "; stop that process, or open the store only for reading",
+                            + "; if that process serves the tree, go through it with --server URL; otherwise stop it,"
+                            + " or open the store only for reading",
                     e);
         }
         if (text.contains("Column family not found")) {

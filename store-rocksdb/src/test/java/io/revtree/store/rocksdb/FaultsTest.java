@@ -57,7 +57,8 @@ class FaultsTest {
             assertThat(Faults.opening(FOLDER, new RocksDBException(text)))
                     .isInstanceOf(StoreUnavailableException.class)
                     .message()
-                    .contains("/stores/a is held by another process", "open the store only for reading");
+                    .contains(
+                            "/stores/a is held by another process", "--server URL", "open the store only for reading");
         }
     }
 

@@ -1,0 +1,34 @@
+package io.revtree.cli.status;
+
+import io.revtree.cli.command.Author;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.Output;
+import io.revtree.status.Reconcilers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The {@code pause} command, which stops the new calls of a reconciler. */
+@Command(
+        name = "pause",
+        description = {
+            "Stop new calls of a reconciler until it is resumed.",
+            "Open calls go on, and commits still land. The pause outlasts restarts, and status names its author."
+        },
+        footer = {"", "Examples:", "  revtree pause push"})
+public final class PauseCommand extends ReconcilerCommand {
+
+    @Parameters(paramLabel = "RECONCILER", description = "The name of the reconciler.")
+    private String name = "";
+
+    @Mixin
+    private final Author author = new Author();
+
+    @Override
+    protected void run(Output out) {
+        try (TreeConnection tree = openToWrite(author)) {
+            Reconcilers reconcilers = tree.service().reconcilers();
+            reconcilers.pause(named(reconcilers, name).name(), author.name(terminal()));
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.revtree.cli.status;
+
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.Output;
+import io.revtree.status.Reconcilers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code resume} command, which ends the pause of a reconciler. */
+@Command(
+        name = "resume",
+        description = {
+            "End the pause of a reconciler, also that of a brake.",
+            "The calls that a brake has held back are then made, removals too; status --pending lists them."
+        },
+        footer = {"", "Examples:", "  revtree resume push"})
+public final class ResumeCommand extends ReconcilerCommand {
+
+    @Parameters(paramLabel = "RECONCILER", description = "The name of the reconciler.")
+    private String name = "";
+
+    @Override
+    protected void run(Output out) {
+        try (TreeConnection tree = openToWrite()) {
+            Reconcilers reconcilers = tree.service().reconcilers();
+            if (named(reconcilers, name).paused() == null) {
+                note(name + " is not paused");
+                return;
+            }
+            reconcilers.resume(name);
+            noteIfStopped(reconcilers.status(name));
+        }
+    }
+}

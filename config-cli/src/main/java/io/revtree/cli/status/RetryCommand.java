@@ -1,0 +1,52 @@
+package io.revtree.cli.status;
+
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code retry} command, which makes targets of a reconciler due at once. */
+@Command(
+        name = "retry",
+        description = {
+            "Make targets of a reconciler due at once.",
+            "A PATH is called again even if it is applied. The command does not wait for the calls; status shows them."
+        },
+        footer = {"", "Examples:", "  revtree retry push /devices/olt-01", "  revtree retry push --all"})
+public final class RetryCommand extends ReconcilerCommand {
+
+    @Parameters(index = "0", paramLabel = "RECONCILER", description = "The name of the reconciler.")
+    private String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "The target.")
+    private @Nullable String path;
+
+    @Option(names = "--all", description = "Retry all targets that have failed or drifted.")
+    private boolean isAll;
+
+    @Override
+    protected void run(Output out) {
+        if (isAll == (path != null)) {
+            throw usage("give either the PATH of a target or --all");
+        }
+        try (TreeConnection tree = openToWrite()) {
+            Reconcilers reconcilers = tree.service().reconcilers();
+            ReconcilerStatus status = named(reconcilers, name);
+            if (path != null) {
+                reconcilers.retry(name, path);
+            }
+            long count = isAll ? reconcilers.retryAll(name) : 1;
+            if (count == 0) {
+                note("no target has failed or drifted");
+                return;
+            }
+            note(Text.count(count, "target is", "targets are") + " due at once");
+            noteIfStopped(status);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.revtree.cli.status;
+
+import io.revtree.cli.format.JsonLine;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Style;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.json.ReconcilerJson;
+import io.revtree.status.Arrival;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Printer of a reconciler as a short block, or as JSON. Errors are the words of devices, so none of their control characters is printed.
+ *
+ * @param reconcilers gives the targets
+ * @param out takes the lines
+ * @param isPending whether all targets that are not applied are listed, instead of the first ones
+ * @param isJson whether the lines are JSON
+ */
+record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boolean isJson) {
+
+    private static final int SHOWN_MAX = 5;
+    private static final int ERROR_LINES_MAX = 4;
+
+    /** The greatest number of due targets among which a block looks for failing ones. */
+    private static final int SEARCHED_MAX = 20_000;
+
+    /** Prints a reconciler, and the arrival of a commit that was waited for. */
+    void print(ReconcilerStatus status, @Nullable Arrival arrival) {
+        if (isJson) {
+            printJson(status, arrival);
+            return;
+        }
+        printHead(status);
+        if (isPending) {
+            pending(status).forEach(target -> printTarget(target, Integer.MAX_VALUE));
+        } else {
+            printFirst(status, arrival != null && !arrival.isComplete());
+        }
+        out.flush();
+    }
+
+    private void printJson(ReconcilerStatus status, @Nullable Arrival arrival) {
+        if (isPending) {
+            pending(status)
+                    .forEach(target -> out.line(JsonLine.of(json -> {
+                        json.name("reconciler").value(status.name());
+                        ReconcilerJson.target(json, target);
+                    })));
+            return;
+        }
+        out.line(JsonLine.of(json -> {
+            ReconcilerJson.status(json, status);
+            if (arrival != null) {
+                ReconcilerJson.arrival(json.name("arrival").beginObject(), arrival);
+                json.endObject();
+            }
+        }));
+    }
+
+    private void printHead(ReconcilerStatus status) {
+        Style style = out.style();
+        out.line(style.heading(status.name()) + ": " + status.applied() + " of " + status.targets() + " applied"
+                + (status.due() == 0 ? "" : ", " + status.due() + " due")
+                + (status.failing() == 0 ? "" : " (" + style.removed(status.failing() + " failing") + ")")
+                + (status.drifted() == 0 ? "" : ", " + style.removed(status.drifted() + " drifted"))
+                + (status.oldestDue() == null ? "" : "; the oldest became due " + style.moment(status.oldestDue())));
+        if (!status.pattern().isEmpty()) { // damaged records have none
+            out.line("  follows " + status.pattern() + " on " + status.branch());
+        }
+        if (status.instance() != null) {
+            out.line("  runs in " + Text.plain(status.instance()));
+        } else {
+            out.line("  " + style.conflict("NO INSTANCE IS RUNNING")
+                    + (status.lastSeen() == null ? "" : "; the last one was seen " + style.moment(status.lastSeen())));
+        }
+        if (status.paused() != null) {
+            out.line("  " + style.conflict(Text.plain(status.paused()).replaceFirst("^paused", "PAUSED")));
+        }
+        if (status.problem() != null) {
+            out.line("  " + style.conflict("PROBLEM") + ": " + Text.plain(status.problem()));
+        }
+    }
+
+    /** Prints the first targets with errors, and after a wait that has run out also others that are not applied. */
+    private void printFirst(ReconcilerStatus status, boolean isOverdue) {
+        long withError = status.failing() + status.drifted();
+        List<TargetStatus> first = new ArrayList<>();
+        pending(status)
+                .limit(SEARCHED_MAX)
+                .filter(target -> target.error() != null)
+                .limit(Math.min(withError, SHOWN_MAX))
+                .forEach(first::add);
+        long all = isOverdue ? status.targets() - status.applied() : withError;
+        pending(status)
+                .limit(SEARCHED_MAX)
+                .filter(target -> target.error() == null)
+                .limit(Math.min(all - withError, SHOWN_MAX))
+                .forEach(first::add);
+        first.forEach(target -> printTarget(target, ERROR_LINES_MAX));
+        if (all > first.size()) {
+            out.line("  and " + (all - first.size()) + " more; --pending lists all");
+        }
+    }
+
+    private void printTarget(TargetStatus target, int errorLinesMax) {
+        Style style = out.style();
+        out.line("  " + style.place(target.path()) + ": "
+                + target.state().name().toLowerCase(Locale.ROOT)
+                + (target.isRemoved() ? ", removed from the tree" : "")
+                + (target.attempts() == 0 ? "" : ", " + Text.count(target.attempts(), "attempt", "attempts"))
+                + (target.nextTry() == null ? "" : ", next try " + style.moment(target.nextTry())));
+        List<String> lines = target.error() == null
+                ? List.of()
+                : target.error()
+                        .lines()
+                        .map(line -> Text.plain(line).stripTrailing())
+                        .filter(line -> !line.isEmpty())
+                        .toList();
+        lines.stream().limit(errorLinesMax).forEach(line -> out.line("    | " + line));
+        if (lines.size() > errorLinesMax) {
+            out.line("    and " + Text.count(lines.size() - errorLinesMax, "more line", "more lines")
+                    + "; --pending shows all");
+        }
+    }
+
+    /** Returns the targets that are not applied. A page is read when the stream reaches it. */
+    private Stream<TargetStatus> pending(ReconcilerStatus status) {
+        TargetQuery query = TargetQuery.PENDING;
+        return Stream.of(status.name())
+                .flatMap(name -> Stream.iterate(
+                        reconcilers.targets(name, query),
+                        page -> !page.isEmpty(),
+                        page -> page.size() < query.limit()
+                                ? List.of()
+                                : reconcilers.targets(
+                                        name,
+                                        query.after(page.get(page.size() - 1).path()))))
+                .flatMap(List::stream);
+    }
+}
