@@ -137,10 +137,7 @@ final class Engine {
                 if (isLast && calls.isEmpty()) {
                     break;
                 }
-                long wait = nanosToNextRound();
-                if (!isSignalled) {
-                    SystemCalls.parkNanos(this, wait);
-                }
+                awaitSignal(nanosToNextRound());
             } catch (RuntimeException | OutOfMemoryError e) {
                 if (isLast && calls.isEmpty()) {
                     break;
@@ -155,6 +152,14 @@ final class Engine {
         }
         calls.abandonAll();
         calls.close();
+    }
+
+    /** One park is not enough: a transaction wakes its own thread, so the next park returns at once. */
+    private void awaitSignal(long nanos) {
+        long began = SystemCalls.nanoTime();
+        for (long left = nanos; left > 0 && !isSignalled; left = nanos - (SystemCalls.nanoTime() - began)) {
+            SystemCalls.parkNanos(this, left);
+        }
     }
 
     private void round() {
