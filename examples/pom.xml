@@ -12,7 +12,7 @@
 
   <artifactId>examples</artifactId>
   <name>Revtree examples</name>
-  <description>A schema and an inventory to try Revtree with: a fibre access network of a thousand devices.</description>
+  <description>Examples to try Revtree with: a fibre access network of a thousand devices, and a reconciler for nginx.</description>
 
   <properties>
     <!-- Generated classes are most of it. -->
@@ -23,6 +23,12 @@
     <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>config-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-reconciler</artifactId>
+      <!-- For the example with nginx, not for those who want the schema. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>build.buf</groupId>
