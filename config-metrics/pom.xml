@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-reconciler</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
       <scope>test</scope>
     </dependency>

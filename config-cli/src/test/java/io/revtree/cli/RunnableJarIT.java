@@ -186,7 +186,11 @@ class RunnableJarIT {
             HttpResponse<String> metrics = browser.send(
                     HttpRequest.newBuilder(login.resolve("/metrics")).build(), BodyHandlers.ofString());
             assertThat(metrics.body())
-                    .contains("revtree_store_calls_seconds_count", "revtree_server_watches 0", "jvm_memory_used_bytes");
+                    .contains(
+                            "revtree_store_calls_seconds_count",
+                            "revtree_server_watches 0",
+                            "revtree_reconcilers ",
+                            "jvm_memory_used_bytes");
             process.destroy();
             assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
             assertThat(folder.resolve("log")).content().contains(" GET /metrics 200 ");

@@ -17,6 +17,7 @@ import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
@@ -137,6 +138,7 @@ public final class ServeCommand extends StoreCommand {
     private KeyFileOption keyFile = new KeyFileOption();
 
     @Override
+    @SuppressWarnings("try") // the gauges only need closing
     protected void run(Output out) {
         String name = author.name(terminal());
         Duration age = retention == null ? null : age(retention);
@@ -145,7 +147,8 @@ public final class ServeCommand extends StoreCommand {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 JvmGcMetrics pauses = new JvmGcMetrics();
-                OpenTree tree = OpenTree.load(url, branch(), name, keyring, new RevtreeMetrics(registry))) {
+                OpenTree tree = OpenTree.load(url, branch(), name, keyring, new RevtreeMetrics(registry));
+                ReconcilerMetrics unused = new ReconcilerMetrics(tree.root(), registry)) {
             if (keyring != null) {
                 keyring.checkOpens(tree.root().head().schema().sealingKey());
             }
