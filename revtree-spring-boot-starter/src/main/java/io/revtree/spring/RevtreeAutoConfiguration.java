@@ -137,6 +137,22 @@ public final class RevtreeAutoConfiguration {
         return new CheckBeans(root, beans);
     }
 
+    @Bean
+    static ReconcilerBeans revtreeReconcilerBeans(ConfigurableListableBeanFactory beans) {
+        return new ReconcilerBeans(beans);
+    }
+
+    @Bean(ReconcilerLifecycle.BEAN)
+    @Lazy(false)
+    ReconcilerLifecycle revtreeReconcilerLifecycle(
+            ObjectProvider<ConfigRoot> root,
+            ReconcilerBeans methods,
+            RevtreeProperties properties,
+            Environment environment,
+            ConfigurableListableBeanFactory beans) {
+        return new ReconcilerLifecycle(root, methods, properties.reconcilers(), environment, beans);
+    }
+
     /** Excludes beans that listen for changes from lazy initialization. */
     @Bean
     static LazyInitializationExcludeFilter configChangedBeans() {

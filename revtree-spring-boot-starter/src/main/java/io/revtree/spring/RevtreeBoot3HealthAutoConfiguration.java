@@ -1,6 +1,7 @@
 package io.revtree.spring;
 
 import io.revtree.ConfigRoot;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.actuate.health.AbstractHealthIndicator;
 import org.springframework.boot.actuate.health.Health;
@@ -20,11 +21,11 @@ public final class RevtreeBoot3HealthAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "revtreeHealthIndicator")
-    HealthIndicator revtreeHealthIndicator(ConfigRoot root) {
+    HealthIndicator revtreeHealthIndicator(ConfigRoot root, ObjectProvider<ReconcilerLifecycle> reconcilers) {
         return new AbstractHealthIndicator("the store of Revtree does not answer") {
             @Override
             protected void doHealthCheck(Health.Builder health) {
-                health.up().withDetails(HealthDetails.of(root));
+                health.up().withDetails(HealthDetails.of(root, reconcilers.getIfAvailable()));
             }
         };
     }

@@ -1,12 +1,17 @@
 package io.revtree.spring;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.revtree.ConfigRoot;
+import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /** Records the metrics of the tree, if the application has a registry for them. */
 @AutoConfiguration(
@@ -23,5 +28,15 @@ public final class RevtreeMetricsAutoConfiguration {
     @ConditionalOnMissingBean
     RevtreeMetrics revtreeMetrics(MeterRegistry registry) {
         return new RevtreeMetrics(registry);
+    }
+
+    /** Reports all reconcilers of the tree, also those of other applications. No bean asks for it, so it must not be lazy. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    @Nullable
+    ReconcilerMetrics revtreeReconcilerMetrics(ObjectProvider<ConfigRoot> roots, MeterRegistry registry) {
+        ConfigRoot root = roots.getIfUnique();
+        return root == null ? null : new ReconcilerMetrics(root, registry);
     }
 }

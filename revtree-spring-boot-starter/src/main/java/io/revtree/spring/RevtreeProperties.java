@@ -2,6 +2,7 @@ package io.revtree.spring;
 
 import com.google.protobuf.Message;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
@@ -18,6 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param formatVersion format version of the tree if the application creates it; 1 if programs of releases 0.1 and 0.2 must open it too
  * @param keyFile file with the private keys that reveal secrets, as revtree keygen writes it
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
+ * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -28,14 +30,15 @@ public record RevtreeProperties(
         @DefaultValue Retention retention,
         @DefaultValue("2") int formatVersion,
         @Nullable String keyFile,
-        @Nullable String publicKey) {
+        @Nullable String publicKey,
+        @DefaultValue Map<String, ReconcilerProperties> reconcilers) {
 
     /** Creates the properties. */
     @ConstructorBinding
     public RevtreeProperties {}
 
     /**
-     * Creates the properties with the default format version, and without keys.
+     * Creates the properties with the default format version, without keys, and without settings of reconcilers.
      *
      * @param url URL of the store
      * @param rootType generated class of the tree's root message
@@ -49,7 +52,7 @@ public record RevtreeProperties(
             @Nullable String author,
             boolean follow,
             Retention retention) {
-        this(url, rootType, author, follow, retention, 2, null, null);
+        this(url, rootType, author, follow, retention, 2, null, null, Map.of());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.revtree.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -58,7 +60,7 @@ class ApplicationTest {
     private static KvStore store;
 
     @EnableAutoConfiguration
-    @Import({AdapterController.class, OwnAnswers.class, ConfigCheckTest.Vlans.class})
+    @Import({AdapterController.class, OwnAnswers.class, ConfigCheckTest.Vlans.class, DevicePusher.class})
     @RestController
     static class Application {
 
@@ -297,5 +299,21 @@ class ApplicationTest {
                         "\"revtree\":{",
                         "\"branch\":\"main\"",
                         context.getBean(ConfigRoot.class).head().commit().id().toString());
+    }
+
+    @Test
+    void aFailingDeviceShowsInTheMetricsAndLeavesTheApplicationUp() throws Exception {
+        context.getBean(ConfigRoot.class)
+                .add("/devices", Device.newBuilder().setId("unplugged").build());
+        MeterRegistry registry = context.getBean(MeterRegistry.class);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> registry.get("revtree.reconcilers").gauge().value() == 1
+                        && registry.get("revtree.reconciler.failing")
+                                        .tag("reconciler", "push")
+                                        .gauge()
+                                        .value()
+                                == 1);
+        assertThat(send("GET", "/actuator/health/revtree", "").body())
+                .contains("\"status\":\"UP\"", "\"reconcilers\":{\"push\":{\"state\":\"active\"}}");
     }
 }

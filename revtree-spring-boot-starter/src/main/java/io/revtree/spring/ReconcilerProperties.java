@@ -1,0 +1,84 @@
+package io.revtree.spring;
+
+import io.revtree.reconciler.Reconciler;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
+
+/**
+ * The properties {@code revtree.reconcilers.NAME.*} of one {@link ConfigReconciler}. A property that is not set has the default of
+ * {@link Reconciler.Builder}. A time without a unit is in seconds.
+ *
+ * @param enabled whether this instance of the application runs the reconciler
+ * @param branch branch to follow; by default that of the root
+ * @param instance text by which the status names this instance; by default the host and the id of the process
+ * @param concurrency number of calls at a time; 16 by default
+ * @param timeout time after which a call has failed and is interrupted; 30s by default
+ * @param backoff pause after a failure
+ * @param callsPerSecond greatest rate at which calls begin; by default there is no limit
+ * @param pauseAfterFailures number of failing targets at which the reconciler pauses; by default it does not
+ * @param allowMassRemoval whether more than half of at least ten targets may be removed at once, without a pause
+ * @param sealed whether calls get secrets as sealed texts
+ * @param collectGarbage whether the reconciler collects the garbage of the store hourly
+ * @param drift settings of the method with ConfigDriftCheck
+ */
+public record ReconcilerProperties(
+        @DefaultValue("true") boolean enabled,
+        @Nullable String branch,
+        @Nullable String instance,
+        @Nullable Integer concurrency,
+        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration timeout,
+        @Nullable Backoff backoff,
+        @Nullable Double callsPerSecond,
+        @Nullable Long pauseAfterFailures,
+        @DefaultValue("false") boolean allowMassRemoval,
+        @DefaultValue("false") boolean sealed,
+        @DefaultValue("true") boolean collectGarbage,
+        @Nullable Drift drift) {
+
+    static final ReconcilerProperties DEFAULTS =
+            new ReconcilerProperties(true, null, null, null, null, null, null, null, false, false, true, null);
+
+    /**
+     * The pause after a failure, which doubles with each attempt.
+     *
+     * @param first pause after the first failure
+     * @param max longest pause
+     */
+    public record Backoff(
+            @DurationUnit(ChronoUnit.SECONDS) @DefaultValue("1s")
+            Duration first,
+
+            @DurationUnit(ChronoUnit.SECONDS) @DefaultValue("5m")
+            Duration max) {}
+
+    /**
+     * The search for drift.
+     *
+     * @param interval time between two checks of a target; 10m by default
+     * @param repair whether a target that has drifted is called again, instead of being reported
+     */
+    public record Drift(
+            @DurationUnit(ChronoUnit.SECONDS) @DefaultValue("10m")
+            Duration interval,
+
+            @DefaultValue("false") boolean repair) {
+
+        static final Drift DEFAULTS = new Drift(Duration.ofMinutes(10), false);
+    }
+
+    /** Gives a builder all settings but those of drift. */
+    void applyTo(Reconciler.Builder<?> builder) {
+        builder.allowMassRemoval(allowMassRemoval).sealed(sealed).collectGarbage(collectGarbage);
+        Optional.ofNullable(branch).ifPresent(builder::branch);
+        Optional.ofNullable(instance).ifPresent(builder::instance);
+        Optional.ofNullable(concurrency).ifPresent(builder::concurrency);
+        Optional.ofNullable(timeout).ifPresent(builder::timeout);
+        Optional.ofNullable(backoff).ifPresent(pause -> builder.backoff(pause.first(), pause.max()));
+        Optional.ofNullable(callsPerSecond).ifPresent(builder::callsPerSecond);
+        Optional.ofNullable(pauseAfterFailures).ifPresent(builder::pauseAfterFailures);
+    }
+}
