@@ -59,19 +59,6 @@ class ReconcilersOverServerTest {
     }
 
     @Test
-    void aTargetWithinATargetHasItsOwnMark() {
-        network.root.add(FIRST + "/ports", Port.newBuilder().setPortNo(1).build());
-        settled("/devices/**", FIRST + "/ports/1").close();
-
-        assertThat(marks("path=/devices&child=olt-01"))
-                .containsExactly("/devices 1 1", "/devices/olt-01 1 1 /devices/olt-01 APPLIED");
-        assertThat(marks("path=/devices/olt-01/ports&child=1"))
-                .containsExactly(
-                        "/devices/olt-01/ports 1 1 /devices/olt-01 APPLIED",
-                        "/devices/olt-01/ports/1 1 1 /devices/olt-01/ports/1 FAILED refused");
-    }
-
-    @Test
     void aChildBehindTheCountedTargetsIsNotTakenForApplied() {
         settled("/devices/*/ports/*", "").close();
         Device.Builder large = Device.newBuilder().setId("olt-00");

@@ -8,12 +8,10 @@ import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A request for the {@link Mark marks} of a place and of some of its children. It reads only targets that are not applied, so a
@@ -61,116 +59,69 @@ public final class Marks {
      * @return the mark of the place and those of the children, as far as the pattern reaches them
      */
     public List<Mark> of(Reconcilers reconcilers, ReconcilerStatus status) {
-        return status.problem() == null ? new Reading(reconcilers, status).marks() : List.of();
+        if (status.problem() != null) {
+            return List.of();
+        }
+        List<String> pattern = ConfigPath.parse(status.pattern()).segments();
+        if (!reaches(pattern, place)) {
+            return List.of();
+        }
+        Page<TargetStatus> pending = pending(reconcilers, status, upTo(pattern.size(), place), COUNTED_MAX);
+        int depth = place.segments().size();
+        boolean isInTarget = depth >= pattern.size();
+        Map<String, List<TargetStatus>> byChild = isInTarget
+                ? Map.of()
+                : pending.items().stream()
+                        .collect(Collectors.groupingBy(target ->
+                                ConfigPath.parse(target.path()).segments().get(depth)));
+        List<Mark> marks = new ArrayList<>(List.of(mark(place, pattern, pending)));
+        for (String segment : children) {
+            ConfigPath child = place.with(segment);
+            if (!reaches(pattern, child)) {
+                continue;
+            }
+            if (isInTarget) {
+                marks.add(mark(child, pattern, pending));
+            } else if (pending.isLast()) {
+                marks.add(mark(child, pattern, new Page<>(byChild.getOrDefault(segment, List.of()), null)));
+            } else {
+                marks.add(mark(child, pattern, pending(reconcilers, status, child, COUNTED_FOR_CHILD_MAX)));
+            }
+        }
+        return marks;
     }
 
-    /** The reading of the marks of one reconciler. */
-    private final class Reading {
-
-        private final Reconcilers reconcilers;
-        private final ReconcilerStatus status;
-
-        /** The segments of the pattern before its first {@code **}. */
-        private final List<String> pattern;
-
-        /** True if the pattern has no {@code **}, so that the depth of a path tells whether it is a target. */
-        private final boolean isWhole;
-
-        Reading(Reconcilers reconcilers, ReconcilerStatus status) {
-            this.reconcilers = reconcilers;
-            this.status = status;
-            List<String> all = ConfigPath.parse(status.pattern()).segments();
-            pattern = all.stream().takeWhile(segment -> !segment.equals("**")).toList();
-            isWhole = pattern.size() == all.size();
-        }
-
-        List<Mark> marks() {
-            if (!reaches(place)) {
-                return List.of();
-            }
-            Mark.Target outer = enclosing(place);
-            Page<TargetStatus> pending = pending(place, COUNTED_MAX);
-            int depth = place.segments().size();
-            Map<String, List<TargetStatus>> byChild = new HashMap<>();
-            for (TargetStatus target : pending.items()) {
-                List<String> segments = ConfigPath.parse(target.path()).segments();
-                if (segments.size() > depth) {
-                    byChild.computeIfAbsent(segments.get(depth), any -> new ArrayList<>())
-                            .add(target);
-                }
-            }
-            List<Mark> marks = new ArrayList<>(List.of(mark(place, outer, pending)));
-            for (String segment : children) {
-                ConfigPath child = place.with(segment);
-                if (reaches(child)) {
-                    Page<TargetStatus> below = pending.isLast()
-                            ? new Page<>(byChild.getOrDefault(segment, List.of()), null)
-                            : pending(child, COUNTED_FOR_CHILD_MAX);
-                    Mark.Target own = own(child, below.items());
-                    marks.add(mark(child, own == null ? outer : own, below));
-                }
-            }
-            return marks;
-        }
-
-        private Page<TargetStatus> pending(ConfigPath below, int limit) {
-            return status.hasArrived()
-                    ? new Page<>(List.of(), null)
-                    : ReconcilerReads.page(
-                            reconcilers, status.name(), new TargetQuery(below.toString(), true, null, limit));
-        }
-
-        /** Returns whether a place can be above, at or inside of a target. */
-        private boolean reaches(ConfigPath path) {
-            List<String> segments = path.segments();
-            return IntStream.range(0, Math.min(pattern.size(), segments.size()))
-                    .allMatch(i -> pattern.get(i).equals("*") || pattern.get(i).equals(segments.get(i)));
-        }
-
-        private boolean canBeTarget(ConfigPath path) {
-            int depth = path.segments().size();
-            return isWhole ? depth == pattern.size() : depth >= pattern.size();
-        }
-
-        /** Returns the nearest target at or above a path. */
-        private Mark.@Nullable Target enclosing(ConfigPath path) {
-            Mark.Target found = canBeTarget(path) ? ask(path) : null;
-            return found != null || path.isRoot() ? found : enclosing(path.above());
-        }
-
-        /** Returns the target that a child is, without a further read if its pending targets tell. */
-        private Mark.@Nullable Target own(ConfigPath child, List<TargetStatus> pending) {
-            if (!canBeTarget(child)) {
-                return null;
-            }
-            if (!isWhole) {
-                return ask(child);
-            }
-            return pending.isEmpty() ? new Mark.Target(child.toString(), State.APPLIED, null) : target(pending.get(0));
-        }
-
-        private Mark.@Nullable Target ask(ConfigPath path) {
-            TargetStatus found = reconcilers.target(status.name(), path.toString());
-            return found == null ? null : target(found);
-        }
+    private static Page<TargetStatus> pending(
+            Reconcilers reconcilers, ReconcilerStatus status, ConfigPath below, int limit) {
+        return status.hasArrived()
+                ? new Page<>(List.of(), null)
+                : ReconcilerReads.page(
+                        reconcilers, status.name(), new TargetQuery(below.toString(), true, null, limit));
     }
 
-    private static Mark.Target target(TargetStatus status) {
-        return new Mark.Target(status.path(), status.state(), status.error());
+    /** Returns whether a place is above, at or inside of a node that the pattern matches. No reconciler's pattern has {@code **}. */
+    private static boolean reaches(List<String> pattern, ConfigPath path) {
+        List<String> segments = path.segments();
+        return IntStream.range(0, Math.min(pattern.size(), segments.size()))
+                .allMatch(i -> pattern.get(i).equals("*") || pattern.get(i).equals(segments.get(i)));
     }
 
-    private static Mark mark(ConfigPath path, Mark.@Nullable Target target, Page<TargetStatus> pending) {
-        List<Mark.Target> counted =
-                pending.items().stream().map(Marks::target).collect(Collectors.toCollection(ArrayList::new));
-        if (target != null
-                && target.state() != State.APPLIED
-                && ConfigPath.parse(target.path()).segments().size()
-                        < path.segments().size()) {
-            counted.add(target);
-        }
-        List<Mark.Target> due =
-                counted.stream().filter(each -> each.state() != State.DRIFTED).toList();
+    private static ConfigPath upTo(int depth, ConfigPath path) {
+        return path.segments().size() > depth ? upTo(depth, path.above()) : path;
+    }
+
+    private static Mark mark(ConfigPath path, List<String> pattern, Page<TargetStatus> pending) {
+        List<TargetStatus> all = pending.items();
+        List<TargetStatus> due =
+                all.stream().filter(each -> each.state() != State.DRIFTED).toList();
         int failing = (int) due.stream().filter(each -> each.error() != null).count();
-        return new Mark(path.toString(), due.size(), failing, counted.size() - due.size(), pending.isLast(), target);
+        Mark.Target target = null;
+        if (path.segments().size() >= pattern.size()) {
+            String node = upTo(pattern.size(), path).toString();
+            target = all.isEmpty()
+                    ? new Mark.Target(node, State.APPLIED, null)
+                    : new Mark.Target(node, all.get(0).state(), all.get(0).error());
+        }
+        return new Mark(path.toString(), due.size(), failing, all.size() - due.size(), pending.isLast(), target);
     }
 }
