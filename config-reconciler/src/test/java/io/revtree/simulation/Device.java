@@ -1,0 +1,137 @@
+package io.revtree.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The device of one target: its calls, what they wrote, and the promises that concern calls alone. */
+final class Device {
+
+    /** One call of the driver. Its times are those of the scheduler. */
+    static final class Call {
+        final Instance instance;
+        final long number;
+        final int commit;
+        final String configuration;
+        final long began;
+        long ended = Long.MAX_VALUE;
+
+        /** True if it succeeded within its time-out and its lease. */
+        boolean counts;
+
+        /** True if it ended after its lease. */
+        boolean isLate;
+
+        Call(Instance instance, long number, int commit, String configuration, long began) {
+            this.instance = instance;
+            this.number = number;
+            this.commit = commit;
+            this.configuration = configuration;
+            this.began = began;
+        }
+
+        @Override
+        public String toString() {
+            return "call " + number + " of " + instance.name() + " with '" + configuration + "' from commit " + commit;
+        }
+    }
+
+    /**
+     * One change of the device.
+     *
+     * @param call null for the state before all calls
+     * @param isLate whether a call with a higher number wrote before
+     */
+    record Write(@Nullable Call call, String configuration, long time, boolean isLate) {}
+
+    /** The configuration that a failing call leaves behind. */
+    static final String GARBLED = "garbled";
+
+    /** Time within which an instance that nothing disturbs records the end of a call. */
+    static final long RECORDING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final String path;
+    private final boolean fences;
+    private final long timeoutNanos;
+    private final Scheduler scheduler;
+    private final List<Call> calls = new ArrayList<>();
+    private final List<Write> writes = new ArrayList<>(List.of(new Write(null, Network.BLANK, 0, false)));
+    private long highestNumber;
+    private boolean mayRepeat;
+
+    Device(String path, boolean fences, long timeoutNanos, Scheduler scheduler) {
+        this.path = path;
+        this.fences = fences;
+        this.timeoutNanos = timeoutNanos;
+        this.scheduler = scheduler;
+    }
+
+    String path() {
+        return path;
+    }
+
+    List<Write> writes() {
+        return writes;
+    }
+
+    Write last() {
+        return writes.get(writes.size() - 1);
+    }
+
+    void begin(Call call) {
+        for (Call earlier : calls) {
+            check(earlier.number < call.number, call + " follows " + earlier);
+            boolean isGivenUp = earlier.instance != call.instance && call.began - earlier.began >= timeoutNanos;
+            check(earlier.ended <= call.began || isGivenUp, call + " begins during " + earlier);
+        }
+        Call previous = calls.isEmpty() ? null : calls.get(calls.size() - 1);
+        boolean repeats = previous == null
+                ? call.configuration.equals(Network.BLANK)
+                : previous.counts && previous.configuration.equals(call.configuration);
+        check(!repeats || mayRepeat, call + " has no cause after " + previous);
+        calls.add(call);
+    }
+
+    /** Returns false if the device refuses the call for its number. */
+    boolean write(Call call, String configuration) {
+        boolean isLate = call.number < highestNumber;
+        if (isLate && fences) {
+            return false;
+        }
+        highestNumber = Math.max(highestNumber, call.number);
+        writes.add(new Write(call, configuration, scheduler.now(), isLate));
+        return true;
+    }
+
+    /** Notes a cause for repeating a success, which holds until the status shows the target as applied. */
+    void allowRepeat(boolean allow) {
+        mayRepeat = allow;
+    }
+
+    boolean hasOpenCall() {
+        return calls.stream().anyMatch(call -> call.ended == Long.MAX_VALUE && !call.instance.isDead());
+    }
+
+    boolean hasUnrecordedLateCall() {
+        return calls.stream().anyMatch(call -> call.isLate && !call.instance.isGone() && !isRecorded(call));
+    }
+
+    /**
+     * Returns whether the records cannot know of a write: it was late, and its instance has not recorded the end of the call yet, or
+     * was gone before it could. A device that fences has no such write.
+     */
+    boolean isSpoiledBy(Write write) {
+        return write.isLate && write.call != null && !isRecorded(write.call);
+    }
+
+    private static boolean isRecorded(Call call) {
+        return call.instance.wasUndisturbed(call.ended, RECORDING_NANOS);
+    }
+
+    void check(boolean holds, String otherwise) {
+        if (!holds) {
+            scheduler.failed(new AssertionError(path + ": " + otherwise));
+        }
+    }
+}

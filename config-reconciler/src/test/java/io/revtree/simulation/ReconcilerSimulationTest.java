@@ -1,0 +1,59 @@
+package io.revtree.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.Rounds;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random runs of reconcilers against a model. The system property {@code revtree.sim.seeds} sets the number of seeds and {@code
+ * revtree.sim.from} the first one. {@code revtree.sim.seed} runs a single seed and prints its whole trace.
+ */
+class ReconcilerSimulationTest {
+
+    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(80));
+    private static final long FROM = Long.getLong("revtree.sim.from", 1);
+    private static final int LAST_LINES = 60;
+
+    @Test
+    void devicesCatchUpAndTheStatusTellsTheTruthWhateverFails() throws InterruptedException {
+        Long only = Long.getLong("revtree.sim.seed");
+        if (only != null) {
+            replay(only, Integer.MAX_VALUE);
+            return;
+        }
+        for (long seed = FROM; seed < FROM + SEEDS; seed++) {
+            try {
+                ReconcilerSimulation.run(seed, new Trace(false));
+            } catch (AssertionError e) {
+                replay(seed, LAST_LINES);
+                throw new AssertionError("seed " + seed + " fails only at times: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** Runs a seed, and prints the last lines of its trace. */
+    private static void replay(long seed, int linesMax) throws InterruptedException {
+        Trace trace = new Trace(true);
+        try {
+            ReconcilerSimulation.run(seed, trace);
+        } catch (AssertionError e) {
+            throw new AssertionError("-Drevtree.sim.seed=" + seed + " fails: " + e.getMessage(), e);
+        } finally {
+            List<String> lines = trace.lines();
+            lines.stream().skip(Math.max(0, lines.size() - linesMax)).forEach(System.out::println);
+        }
+    }
+
+    @Test
+    void aSeedGivesTheSameRunCallByCall() throws InterruptedException {
+        for (long seed = FROM; seed < FROM + Rounds.of(8); seed++) {
+            Trace first = new Trace(true);
+            Trace second = new Trace(true);
+            ReconcilerSimulation.run(seed, first);
+            ReconcilerSimulation.run(seed, second);
+            assertThat(second.lines()).as("seed %d", seed).isEqualTo(first.lines());
+        }
+    }
+}
