@@ -74,6 +74,7 @@ public final class Main {
         line.setExpandAtFiles(false);
         line.setUsageHelpWidth(100);
         line.registerConverter(int.class, text -> number(text, Integer::parseInt));
+        line.registerConverter(Integer.class, text -> number(text, Integer::parseInt));
         line.registerConverter(Long.class, text -> number(text, Long::parseLong));
         line.registerConverter(Style.Coloring.class, text -> choice(text, Style.Coloring.values()));
         line.registerConverter(CompletionCommand.Shell.class, text -> choice(text, CompletionCommand.Shell.values()));

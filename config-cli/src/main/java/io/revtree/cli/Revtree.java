@@ -9,6 +9,7 @@ import io.revtree.cli.admin.ServeCommand;
 import io.revtree.cli.admin.TokenCommand;
 import io.revtree.cli.admin.UpgradeCommand;
 import io.revtree.cli.admin.VerifyCommand;
+import io.revtree.cli.admin.reconcile.ReconcileCommand;
 import io.revtree.cli.admin.schema.InitCommand;
 import io.revtree.cli.admin.schema.KeygenCommand;
 import io.revtree.cli.admin.schema.RekeyCommand;
@@ -117,6 +118,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("cherry-pick", CherryPickCommand.class);
         COMMANDS.put("revert", RevertCommand.class);
         COMMANDS.put("watch", WatchCommand.class);
+        COMMANDS.put("reconcile", ReconcileCommand.class);
         COMMANDS.put("status", StatusCommand.class);
         COMMANDS.put("retry", RetryCommand.class);
         COMMANDS.put("pause", PauseCommand.class);

@@ -132,6 +132,11 @@ public final class CommandLineRun {
         return runWith("", args);
     }
 
+    /** Starts a command that runs until it is closed. */
+    public RunningCommand start(String... args) {
+        return new RunningCommand(Map.copyOf(environment), args);
+    }
+
     /** Runs a command with text on stdin. */
     public Result runWith(String stdin, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -30,6 +30,7 @@ class PackageOrderTest {
             CLI + ".status",
             CLI + ".edit",
             CLI + ".admin.schema",
+            CLI + ".admin.reconcile",
             CLI + ".admin",
             CLI + ".completion",
             CLI + ".demo",

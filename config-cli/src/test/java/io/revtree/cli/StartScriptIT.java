@@ -133,9 +133,10 @@ class StartScriptIT {
     }
 
     @Test
-    void shortCommandsGetTheSerialCollectorAndTheServerG1EvenOnASmallMachine() throws Exception {
+    void shortCommandsGetTheSerialCollectorAndLongRunningOnesG1EvenOnASmallMachine() throws Exception {
         assertThat(jvmFlags("log")).contains("-XX:+UseSerialGC");
         assertThat(jvmFlags("serve")).contains("-XX:+UseG1GC");
+        assertThat(jvmFlags("reconcile")).contains("-XX:+UseG1GC");
     }
 
     private static String jvmFlags(String command) throws Exception {

@@ -50,6 +50,7 @@ class UsageTest {
                 "cherry-pick",
                 "revert",
                 "watch",
+                "reconcile",
                 "status",
                 "retry",
                 "pause",

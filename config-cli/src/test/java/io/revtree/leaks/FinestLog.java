@@ -2,6 +2,7 @@ package io.revtree.leaks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.revtree.reconciler.Reconciler;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
@@ -29,6 +30,7 @@ final class FinestLog implements AutoCloseable {
     private final Map<String, String> properties = new HashMap<>();
 
     FinestLog() throws ReflectiveOperationException {
+        Logger unused = LoggerFactory.getLogger(Reconciler.class); // Other tests need its own level afterwards.
         for (Logger logger : ownLoggers()) {
             levels.put(logger, level(logger).getInt(logger));
             level(logger).setInt(logger, LocationAwareLogger.TRACE_INT);

@@ -14,6 +14,7 @@ import io.revtree.Registration;
 import io.revtree.Violation;
 import io.revtree.Violations;
 import io.revtree.cli.CommandLineRun;
+import io.revtree.cli.RunningCommand;
 import io.revtree.index.SpanSizes;
 import io.revtree.json.JsonCodec;
 import io.revtree.leaks.Attempt.Fate;
@@ -98,6 +99,7 @@ final class Tour {
                             evidence.add(Place.COMMIT_MESSAGES, commit.id().toString(), commit.message()));
             committed.forEach(attempt -> reveal(root.head(), attempt));
         }
+        reconcile();
         collect();
     }
 
@@ -259,6 +261,29 @@ final class Tour {
         JsonObject device = codec.element(head.revealed().get(attempt.path())).getAsJsonObject();
         device.remove("vlan"); // at which a hook writes
         revealed.put(attempt, device);
+    }
+
+    /** Runs a reconciler whose command echoes its input, with all revealed secrets of a device, and fails. */
+    private void reconcile() {
+        String path = committed.get(0).path();
+        String input = folder.resolve("input").toString();
+        try (RunningCommand push = cli.start(
+                "reconcile",
+                "push",
+                path,
+                "--key-file",
+                keyFile.toString(),
+                "--stacktrace",
+                "--",
+                "sh",
+                "-c",
+                "tee \"$0\" >&2; exit 65",
+                input)) {
+            push.awaitPrinted("exit code 65");
+            evidence.add(Place.STDERR, "reconcile", push.printed());
+        }
+        assertThat(Path.of(input)).content().contains(Attempt.SECRET);
+        assertThat(storeShell.run("", "status", "push", "--pending").out()).contains("exit code 65: {\"path\"");
     }
 
     /** Collects what the store and its commands show when the server has ended. */

@@ -52,6 +52,7 @@ class ShellParityTest {
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
             "init",
+            "reconcile",
             "serve",
             "token",
             "keygen",

@@ -170,18 +170,18 @@ final class Call {
         }
         String text = drift == null ? null : errors.of(drift);
         if (text != null) {
-            LOG.warn("Reconciler {}: {} has drifted: {}", reconciler, path(), text);
+            LOG.warn("Reconciler {}: {} has drifted: {}", reconciler, path(), oneLine(text));
         }
         return edit -> edit.observed(path(), text, observing.response() == Reconciler.OnDrift.REPAIR);
     }
 
     private Consumer<LedgerEdit> failed(String error, @Nullable Throwable fault) {
         if (isObservation()) {
-            LOG.warn("Reconciler {}: {} cannot be observed: {}", reconciler, path(), error);
+            LOG.warn("Reconciler {}: {} cannot be observed: {}", reconciler, path(), oneLine(error));
             return edit -> {};
         }
         int attempt = assignment.turn().attempt();
-        LOG.warn("Reconciler {}: attempt {} for {} failed: {}", reconciler, attempt, path(), error);
+        LOG.warn("Reconciler {}: attempt {} for {} failed: {}", reconciler, attempt, path(), oneLine(error));
         if (fault != null && LOG.isDebugEnabled()) {
             // The exception itself may quote a secret.
             Throwable trace = new Throwable(fault.getClass().getName());
@@ -191,6 +191,11 @@ final class Call {
         Duration backoff =
                 fault instanceof PermanentFailure ? null : settings.backoff().after(attempt);
         return edit -> edit.failed(assignment, error, backoff);
+    }
+
+    /** Returns the words of a device for the log, where they must neither begin a line nor steer a terminal. */
+    private static String oneLine(String text) {
+        return text.replaceAll("\\p{Cc}+", " ");
     }
 
     private String timeOut() {

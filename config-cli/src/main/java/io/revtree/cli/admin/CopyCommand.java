@@ -10,6 +10,7 @@ import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Example:", "  revtree copy --from rocksdb:./inventory --to redis://localhost/inventory"})
 public final class CopyCommand extends Subcommand {
+
+    private static final String RECONCILERS = "heads/~reconciler/";
 
     @Option(names = "--from", required = true, paramLabel = "URL", description = "The store that holds the tree.")
     private String from = "";
@@ -63,6 +66,20 @@ public final class CopyCommand extends Subcommand {
                     + Text.count(copied.written(), "object", "objects") + ", "
                     + Text.count(copied.bytes(), "byte", "bytes")
                     + (copied.found() == 0 ? "" : ", in addition to those of an interrupted copy"));
+            out.flush();
+            noteReconcilers(target, terminal);
+        }
+    }
+
+    /** Tells which reconcilers the copy has. Their leases are not copied, and so they are paused. */
+    private static void noteReconcilers(KvStore copy, Terminal terminal) {
+        List<String> names = copy.listRefs(RECONCILERS).keySet().stream()
+                .map(ref -> ref.substring(RECONCILERS.length()))
+                .sorted()
+                .toList();
+        if (!names.isEmpty()) {
+            terminal.errorLine("revtree: in the copy, these reconcilers are paused with all targets due: "
+                    + String.join(", ", names) + "; revtree resume NAME there lets one call its devices");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.revtree.cli.terminal;
 
 import io.revtree.Registration;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,16 @@ public final class CommandEnd implements AutoCloseable {
         } catch (RuntimeException e) {
             fault = e;
             end();
+        }
+    }
+
+    /** Waits some time for the end, and returns whether it has come. An interrupt is such an end, and is cleared. */
+    public boolean isOverWithin(Duration time) {
+        try {
+            return over.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            end();
+            return true;
         }
     }
 

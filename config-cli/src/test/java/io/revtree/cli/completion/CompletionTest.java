@@ -38,7 +38,9 @@ class CompletionTest {
 
     @Test
     void commandsAndOptionsAreCompleted() {
-        assertThat(complete("re")).containsExactly("refs", "restore", "revert", "rekey");
+        assertThat(complete("re"))
+                .containsExactly("refs", "restore", "revert", "reconcile", "retry", "resume", "rekey");
+        assertThat(complete("reconcile", "push", "/devices/*", "--", "./p")).containsExactly(":files");
         assertThat(complete("")).contains("get", "edit").doesNotContain("__complete");
         assertThat(complete("help", "he")).containsExactly("help");
         assertThat(complete("get", "--de")).containsExactly("--depth", "--deep");

@@ -1,0 +1,196 @@
+package io.revtree.cli.admin.reconcile;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigObserver;
+import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
+import io.revtree.Schema;
+import io.revtree.cli.command.KeyFileOption;
+import io.revtree.cli.command.OpenTree;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.StoreAddress;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandEnd;
+import io.revtree.cli.terminal.Output;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code reconcile} command, which runs a program for each target until its device has the newest state. */
+@Command(
+        name = "reconcile",
+        customSynopsis = {
+            "revtree reconcile RECONCILER PATTERN [OPTIONS] -- COMMAND [ARGUMENT...]",
+            "       revtree reconcile --forget RECONCILER"
+        },
+        description = {
+            "Run a command for each changed node until it succeeds, to bring the tree to devices.",
+            "The command is started without a shell, and gets one JSON object on stdin, with the members path, wanted,"
+                    + " applied, removed, certain, attempt, number, commit and reads. Exit code 0 is a success. After 65,"
+                    + " the node waits for a change or for revtree retry; after other codes, it is tried again. The end"
+                    + " of the output of a failed command is shown by revtree status.",
+            "Of several processes with the same name, one works and the others stand by. Each runs until Ctrl-C. It"
+                    + " needs the store itself; only --forget works with --server."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree reconcile push '/sites/*/switches/*' -- ./push.sh",
+            "  revtree reconcile push '/devices/*' --refs --read /dns --timeout 2m -- python3 push.py",
+            "  revtree reconcile push '/devices/*' --store 'http://localhost?token=$${env:TOKEN}' -- ./push.sh"
+        })
+public final class ReconcileCommand extends ServiceCommand {
+
+    /** The log of the reconciler, which has the failures without their secrets. */
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+
+    /** The grace of open calls, the wait for their end, and the time to record them. */
+    private static final int SECONDS_TO_CLOSE = 25;
+
+    private static final Duration ROLE_INTERVAL = Duration.ofSeconds(1);
+    private static final Set<String> OPTIONS_OF_FORGET =
+            Set.of("--forget", "--store", "--server", "--token-file", "--branch", "--color", "--stacktrace");
+
+    @Parameters(
+            index = "0",
+            paramLabel = "RECONCILER",
+            description = "The name under which the store keeps its records.")
+    private String name = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PATTERN",
+            description = "The targets: a path in which * matches any key.")
+    private @Nullable String pattern;
+
+    @Parameters(
+            index = "2..*",
+            paramLabel = "COMMAND [ARGUMENT...]",
+            hideParamSyntax = true,
+            description = "The program to run for each target.")
+    private List<String> command = List.of();
+
+    @Option(
+            names = "--read",
+            paramLabel = "PATH",
+            description =
+                    "Give this node or container to each call, in reads. Its change makes all targets due. Repeatable.")
+    private List<String> reads = List.of();
+
+    @Option(
+            names = "--refs",
+            description = "Give each call the nodes that its target refers to, in reads. A change of one makes just the"
+                    + " targets due that refer to it.")
+    private boolean readsReferences;
+
+    @Option(names = "--forget", description = "Delete all records of the reconciler, which must not be running.")
+    private boolean forgets;
+
+    @Mixin
+    private ReconcilerOptions options = new ReconcilerOptions();
+
+    @Mixin
+    private KeyFileOption keyFile = new KeyFileOption();
+
+    @Override
+    protected void run(Output out) {
+        if (forgets) {
+            forget();
+            return;
+        }
+        // Without the separator, a pattern that the shell has expanded to names of files would become the command.
+        List<String> words = spec().commandLine().getParseResult().originalArgs();
+        if (pattern == null || command.isEmpty() || words.indexOf("--") != words.size() - command.size() - 1) {
+            throw usage("write the name, one PATTERN in quotes and the options, then -- and the command");
+        }
+        reconcile(pattern, storeFor("a reconciler"));
+    }
+
+    private void forget() {
+        if (pattern != null
+                || !spec().commandLine().getParseResult().matchedOptions().stream()
+                        .map(OptionSpec::longestName)
+                        .allMatch(OPTIONS_OF_FORGET::contains)) {
+            throw usage("--forget takes only the name of a reconciler, and the store or the server");
+        }
+        try (TreeConnection tree = openToWrite()) {
+            tree.service().reconcilers().forget(name);
+        }
+        note(name + " is forgotten; a reconciler with this name calls every target again");
+    }
+
+    private void reconcile(String targets, StoreAddress store) {
+        if (options.isSealed() && keyFile.isGiven()) {
+            throw usage("--sealed reveals nothing; leave out --key-file");
+        }
+        Map<String, String> environment = ProgramEnvironment.of(terminal().environment(), store.url());
+        UserProgram program = new UserProgram(command, environment);
+        Keyring keyring = options.isSealed() ? null : keyFile.read(terminal());
+        try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
+                OpenTree tree = open(store, keyring)) {
+            ConfigRoot root = tree.root();
+            Schema schema = root.head().schema();
+            if (readsReferences && !schema.hasRules()) {
+                throw usage(
+                        "--refs finds nothing in a tree without rules; revtree schema --rules --refers-to declares a reference");
+            }
+            if (keyring != null) {
+                keyring.checkOpens(schema.sealingKey());
+            }
+            ProgramCalls calls = new ProgramCalls(new CallInput(root, reads, readsReferences), this::log);
+            Reconciler.Builder<Message> builder = Reconciler.builder(root, name, targets, Message.class);
+            options.applyTo(builder, observer -> calls.driftCheck(new UserProgram(List.of(observer), environment)));
+            try (Reconciler reconciler = builder.start(calls.driver(program))) {
+                log("started for " + targets + " on the branch " + root.name());
+                if (keyring == null
+                        && !options.isSealed()
+                        && !schema.secretFields().isEmpty()) {
+                    log("targets with secrets will fail; give --key-file FILE, or --sealed");
+                }
+                await(reconciler, end);
+                log("stopping; open calls get ten seconds");
+            }
+            log("stopped");
+        }
+    }
+
+    private OpenTree open(StoreAddress store, @Nullable Keyring keyring) {
+        String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
+        try {
+            return OpenTree.load(store.urlToWrite(), branch, "", keyring, new ConfigObserver() {});
+        } catch (StoreUnavailableException e) {
+            // RocksDB's advice for a store that a server holds is --server, which a reconciler refuses.
+            String instead = "--store 'http://HOST:PORT?token=${env:REVTREE_TOKEN}' as an admin";
+            throw new StoreUnavailableException(String.valueOf(e.getMessage()).replace("--server URL", instead), e);
+        }
+    }
+
+    /** Waits for the end of the command, and logs when a standby begins. The reconciler itself logs when it gets the lease. */
+    private void await(Reconciler reconciler, CommandEnd end) {
+        boolean wasActive = true;
+        while (!end.isOverWithin(ROLE_INTERVAL)) {
+            boolean isActive = reconciler.isActive();
+            if (wasActive && !isActive) {
+                log("this instance stands by until it gets the lease");
+            }
+            wasActive = isActive;
+        }
+    }
+
+    private void log(String text) {
+        LOG.info("Reconciler {}: {}", name, text);
+    }
+}

@@ -1,0 +1,164 @@
+package io.revtree.cli.admin.reconcile;
+
+import com.google.protobuf.Message;
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.reconciler.DriftCheck;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.service.request.TimeText;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options that stand for the settings of {@link Reconciler.Builder}, which has their defaults and limits. */
+final class ReconcilerOptions {
+
+    @Option(names = "--concurrency", paramLabel = "N", description = "Run up to N commands at a time; by default 16.")
+    private @Nullable Integer concurrency;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = Time.class,
+            description = "Kill a command with its children after this time; by default 30s.")
+    private @Nullable Duration timeout;
+
+    @Option(
+            names = "--backoff",
+            paramLabel = "FIRST,MAX",
+            converter = Backoff.Converter.class,
+            description = "The pause after the first failure, which doubles, and the longest one; by default 1s,5m.")
+    private @Nullable Backoff backoff;
+
+    @Option(
+            names = "--calls-per-second",
+            paramLabel = "RATE",
+            converter = Rate.class,
+            description = "Start at most so many commands in a second, such as 10 or 0.5.")
+    private @Nullable Double callsPerSecond;
+
+    @Option(names = "--pause-after", paramLabel = "N", description = "Pause when N targets are failing.")
+    private @Nullable Long pauseAfter;
+
+    @Option(
+            names = "--allow-mass-removal",
+            description = "Do not pause when more than half of at least ten targets are removed at once.")
+    private boolean allowsMassRemoval;
+
+    @Option(names = "--sealed", description = "Give secrets to the command as sealed texts, without a key.")
+    private boolean isSealed;
+
+    @Option(names = "--no-gc", description = "Do not collect garbage every hour, because another program does.")
+    private boolean leavesGarbage;
+
+    @Option(
+            names = "--instance",
+            paramLabel = "TEXT",
+            description = "The name of this process in the status; by default its host and its id.")
+    private @Nullable String instance;
+
+    @Option(
+            names = "--observe",
+            paramLabel = "PROGRAM",
+            description = "Look for drift with this program, which gets the same stdin. Exit code 0 means no drift, and"
+                    + " 1 means drift, which its output describes.")
+    private @Nullable String observer;
+
+    @Option(
+            names = "--observe-every",
+            paramLabel = "TIME",
+            converter = Time.class,
+            description = "The interval of --observe; by default 10m.")
+    private @Nullable Duration interval;
+
+    @Option(names = "--repair", description = "Run the command for a target that has drifted, instead of reporting it.")
+    private boolean repairs;
+
+    boolean isSealed() {
+        return isSealed;
+    }
+
+    /**
+     * Gives the settings to a builder.
+     *
+     * @param checks makes the check for drift from the name of a program
+     * @throws UsageFault if a value is out of range
+     */
+    void applyTo(Reconciler.Builder<Message> builder, Function<String, DriftCheck<Message>> checks) {
+        builder.allowMassRemoval(allowsMassRemoval).sealed(isSealed).collectGarbage(!leavesGarbage);
+        set("--concurrency", concurrency, builder::concurrency);
+        set("--timeout", timeout, builder::timeout);
+        set("--backoff", backoff, pauses -> builder.backoff(pauses.first(), pauses.max()));
+        set("--calls-per-second", callsPerSecond, builder::callsPerSecond);
+        set("--pause-after", pauseAfter, builder::pauseAfterFailures);
+        set("--instance", instance, builder::instance);
+        if (observer != null) {
+            builder.observe(
+                    interval == null ? Duration.ofMinutes(10) : interval,
+                    repairs ? Reconciler.OnDrift.REPAIR : Reconciler.OnDrift.REPORT,
+                    checks.apply(observer));
+        } else if (interval != null || repairs) {
+            throw new UsageFault((repairs ? "--repair" : "--observe-every") + " needs --observe PROGRAM");
+        }
+    }
+
+    private static <T> void set(String option, @Nullable T value, Consumer<T> setter) {
+        try {
+            if (value != null) {
+                setter.accept(value);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new UsageFault(option + ": " + e.getMessage());
+        }
+    }
+
+    /** Reads a time such as {@code 30s}. */
+    static final class Time implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            try {
+                Duration time = TimeText.duration(text);
+                if (time.toSeconds() >= 1 && time.compareTo(Duration.ofDays(365)) <= 0) {
+                    return time;
+                }
+            } catch (NumberFormatException e) {
+                // The message is the same as for a time out of range.
+            }
+            throw new TypeConversionException("'" + text + "' is not a time from 1s to 365d, such as 30s, 5m or 2h");
+        }
+    }
+
+    /** Reads a number with decimals. */
+    static final class Rate implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            if (!text.matches("\\d*\\.?\\d+")) {
+                throw new TypeConversionException("'" + text + "' is not a number such as 10 or 0.5");
+            }
+            return Double.valueOf(text);
+        }
+    }
+
+    /** The first and the longest pause after a failure. */
+    record Backoff(Duration first, Duration max) {
+
+        /** Reads two times with a comma between them. */
+        static final class Converter implements ITypeConverter<Backoff> {
+            @Override
+            public Backoff convert(String text) {
+                String[] times = text.split(",", -1);
+                Backoff pauses = times.length == 2
+                        ? new Backoff(new Time().convert(times[0]), new Time().convert(times[1]))
+                        : null;
+                if (pauses == null || pauses.first().compareTo(pauses.max()) > 0) {
+                    throw new TypeConversionException(
+                            "'" + text + "' is not the first pause and a longest one, such as 1s,5m");
+                }
+                return pauses;
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.revtree.cli.admin.reconcile;
+
+import io.revtree.cli.terminal.CommandFault;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A program of the user with its arguments, which runs without a shell and gets its input on stdin. Thread-safe. */
+final class UserProgram {
+
+    private static final String DEFAULT_PATH = "/usr/local/bin:/usr/bin:/bin";
+    private static final Pattern INTERPRETER = Pattern.compile("#![ \t]*([^ \t\n\0]+)");
+    private static final int FIRST_LINE_BYTES_MAX = 256;
+    private static final long PAUSE_MILLIS_MAX = 50;
+
+    /** The exit codes above this one are those of a signal. */
+    private static final int SIGNALS = 128;
+
+    private final List<String> command = new ArrayList<>();
+    private final Map<String, String> environment;
+
+    /**
+     * The end of one run.
+     *
+     * @param code the exit code
+     * @param output the last lines of stderr, or of stdout if stderr has none. They can have secrets
+     */
+    record Exit(int code, String output) {}
+
+    /**
+     * Finds a program.
+     *
+     * @param words its name or path, and its arguments
+     * @param environment all variables that it gets
+     * @throws CommandFault if it cannot be started
+     */
+    UserProgram(List<String> words, Map<String, String> environment) {
+        this.environment = Map.copyOf(environment);
+        // A session of its own marks the orphans of a run, and keeps Ctrl-C from ending it before its grace.
+        Path setsid = onPath("setsid");
+        if (setsid != null) {
+            command.add(setsid.toString());
+        }
+        command.add(startable(words.get(0)).toString());
+        command.addAll(words.subList(1, words.size()));
+    }
+
+    private Path startable(String name) {
+        boolean isPath = name.contains("/") || name.contains(File.separator);
+        Path file = isPath ? Path.of(name).toAbsolutePath() : onPath(name);
+        if (file == null) {
+            throw refusal(
+                    name,
+                    Files.isRegularFile(Path.of(name))
+                            ? "it is not on the PATH; write ./" + name
+                            : "it is not on the PATH; no shell is used, so give each argument as a word of its own");
+        }
+        if (!Files.isRegularFile(file)) {
+            throw refusal(name, Files.exists(file) ? "it is not a file" : "there is no such file");
+        }
+        if (!Files.isExecutable(file)) {
+            throw refusal(name, "it is not executable; chmod +x makes it so");
+        }
+        String interpreter = interpreter(file);
+        if (interpreter != null && !isProgram(Path.of(interpreter))) {
+            throw refusal(
+                    name,
+                    interpreter.endsWith("\r")
+                            ? "its first line ends with a carriage return; save it with the line ends of Unix"
+                            : "its first line names the interpreter " + interpreter + ", which is not a program here");
+        }
+        return file;
+    }
+
+    private static CommandFault refusal(String name, String reason) {
+        return new CommandFault("'" + name + "' cannot be started: " + reason);
+    }
+
+    /** Returns the interpreter of a script; null for other programs. */
+    private static @Nullable String interpreter(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            Matcher line = INTERPRETER.matcher(new String(in.readNBytes(FIRST_LINE_BYTES_MAX), StandardCharsets.UTF_8));
+            return line.lookingAt() ? line.group(1) : null;
+        } catch (IOException e) {
+            return null; // A binary can be executable without being readable.
+        }
+    }
+
+    private @Nullable Path onPath(String name) {
+        return Stream.of(environment.getOrDefault("PATH", DEFAULT_PATH).split(File.pathSeparator, -1))
+                .map(folder -> Path.of(folder, name).toAbsolutePath())
+                .filter(UserProgram::isProgram)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isProgram(Path file) {
+        return Files.isRegularFile(file) && Files.isExecutable(file);
+    }
+
+    /**
+     * Runs the program until it ends. The processes that it leaves behind then go on.
+     *
+     * @throws InterruptedException if the thread is interrupted; the program and its {@link ProcessFamily} have then ended
+     */
+    Exit run(String input) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Process process = builder.start();
+        try {
+            feed(process, input);
+            return await(process);
+        } catch (Throwable e) {
+            ProcessFamily.kill(process.toHandle());
+            throw e;
+        }
+    }
+
+    /** Writes stdin in a thread of its own, which blocks for as long as the program does not read. */
+    private static void feed(Process process, String input) {
+        Thread writer = new Thread(
+                () -> {
+                    try (OutputStream stdin = process.getOutputStream()) {
+                        stdin.write(input.getBytes(StandardCharsets.UTF_8));
+                    } catch (IOException e) {
+                        // A program need not read its input; its exit code decides.
+                    }
+                },
+                "revtree-stdin-" + process.pid());
+        writer.setDaemon(true);
+        writer.start();
+    }
+
+    private static Exit await(Process process) throws IOException, InterruptedException {
+        // The JDK closes both pipes when the process ends.
+        OutputTail stdout = new OutputTail(process.getInputStream());
+        OutputTail stderr = new OutputTail(process.getErrorStream());
+        long pauseMillis = 1;
+        for (boolean hasEnded = false; !hasEnded; ) {
+            hasEnded = process.waitFor(pauseMillis, TimeUnit.MILLISECONDS);
+            boolean hasOut = stdout.read();
+            boolean hasErr = stderr.read();
+            pauseMillis = hasOut || hasErr ? 1 : Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+        }
+        int code = process.exitValue();
+        String errors = stderr.lines(code > SIGNALS);
+        return new Exit(code, errors.isEmpty() ? stdout.lines(code > SIGNALS) : errors);
+    }
+}

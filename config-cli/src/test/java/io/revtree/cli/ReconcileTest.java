@@ -1,0 +1,360 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.TargetStatus;
+import io.revtree.status.TargetStatus.State;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests for {@code reconcile}, with real scripts, on a tree in memory that the test has open too. */
+@DisabledOnOs(OS.WINDOWS)
+class ReconcileTest {
+
+    private static final String PROTO = """
+            syntax = "proto3";
+            package lab;
+            import "revtree/options.proto";
+            import "revtree/rules.proto";
+            message Lab {
+              option (revtree.rules) = true;
+              repeated Switch switches = 1 [(revtree.child_node) = {key: "name"}];
+              repeated Profile profiles = 2 [(revtree.child_node) = {key: "name"}];
+            }
+            message Switch {
+              string name = 1;
+              string profile = 2 [(revtree.refers_to) = "/profiles"];
+              string password = 3 [(revtree.secret) = true];
+              repeated Port ports = 4 [(revtree.child_node) = {key: "number"}];
+            }
+            message Port {
+              uint32 number = 1;
+              string profile = 2 [(revtree.refers_to) = "/profiles"];
+            }
+            message Profile {
+              string name = 1;
+              uint32 vlan = 2;
+            }
+            """;
+
+    private static final String TREE = """
+            profiles: [{name: guest, vlan: 20}, {name: office, vlan: 10}]
+            switches: [{name: a, profile: office, ports: [{number: 1, profile: guest}]}, {name: b, profile: guest}]
+            """;
+
+    /** A script that appends its input to the file {@code calls}. */
+    private static final String RECORD = "cat >>calls";
+
+    @TempDir
+    private static Path common;
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun cli;
+    private KvStore store;
+    private ConfigRoot root;
+
+    @BeforeAll
+    static void createTree() {
+        CommandLineRun first = new CommandLineRun(common);
+        Keyring unused = Keyring.generate(Path.of(key()));
+        first.run(
+                        "init",
+                        "--root",
+                        "lab.Lab",
+                        "--schema",
+                        first.file("lab.proto", PROTO).toString(),
+                        "--seal-with",
+                        key())
+                .commit();
+        first.runWith(TREE, "import", "-", "--format", "yaml").commit();
+    }
+
+    private static String key() {
+        return common.resolve("key").toString();
+    }
+
+    @BeforeEach
+    void copyTree() {
+        open("memory:" + folder.getFileName());
+    }
+
+    private void open(String url) {
+        store = KvStores.open(url);
+        try (KvStore first = KvStores.open("rocksdb:" + common.resolve("store") + "?readonly=true")) {
+            var unused = ConfigRoot.copy(first, store, progress -> {});
+        }
+        root = ConfigRoot.load(store);
+        cli = new CommandLineRun(folder).with("REVTREE_STORE", url).with("PATH", System.getenv("PATH"));
+    }
+
+    @AfterEach
+    void close() {
+        root.close();
+        store.close();
+    }
+
+    /** Starts the reconciler {@code push} with a script that runs in the folder of the test. */
+    private RunningCommand start(String pattern, String script, String... options) {
+        return cli.start(Stream.of(
+                        Stream.of("reconcile", "push", pattern),
+                        Stream.of(options),
+                        Stream.of("--", script("push.sh", script)))
+                .flatMap(words -> words)
+                .toArray(String[]::new));
+    }
+
+    private String script(String name, String text) {
+        return program(name, "#!/bin/sh\ncd '" + folder + "'\n" + text + "\n");
+    }
+
+    private String program(String name, String text) {
+        Path file = cli.file(name, text);
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+        return file.toString();
+    }
+
+    private void awaitArrival(RunningCommand push) {
+        push.awaitPrinted("started");
+        push.await(() -> root.reconcilers().status("push").hasArrived());
+    }
+
+    private TargetStatus awaitState(RunningCommand push, String path, State state) {
+        push.awaitPrinted("started");
+        push.await(() -> target(path).state() == state);
+        return target(path);
+    }
+
+    private TargetStatus target(String path) {
+        return Objects.requireNonNull(root.reconcilers().target("push", path));
+    }
+
+    private List<JsonObject> calls() {
+        try {
+            return Files.readAllLines(folder.resolve("calls")).stream()
+                    .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void assertMembers(JsonObject call, String expected) {
+        assertThat(call.asMap())
+                .containsAllEntriesOf(
+                        JsonParser.parseString(expected).getAsJsonObject().asMap());
+    }
+
+    @Test
+    void theScriptOfTheManualWorksBesideAServerOnRocksDb() throws IOException {
+        assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
+        String manual = Files.readString(Path.of("../docs/reconcilers.md")).split("## Without Java", 2)[1];
+        String script = program("push.sh", manual.split("```(sh)?\n", 3)[1]);
+        String shown = manual.lines()
+                .filter(line -> line.contains("--store 'http"))
+                .findFirst()
+                .orElseThrow();
+        close();
+        open("rocksdb:" + folder.resolve("store"));
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        String token = tokens.add("push", Role.ADMIN);
+
+        try (RevtreeServer server =
+                RevtreeServer.builder(root).store(store).tokens(tokens).port(0).start()) {
+            String url = "http://" + server.uri().getAuthority();
+            try (RunningCommand push = cli.start(ShownCommand.arguments(shown.replace("http://localhost:7380", url)
+                    .replace("${env:REVTREE_TOKEN}", token)
+                    .replace("./push.sh /srv/switches", "'" + script + "' '" + folder + "'")))) {
+                awaitArrival(push);
+                assertThat(folder.resolve("a.conf")).hasContent("vlan 10");
+                assertThat(folder.resolve("b.conf")).hasContent("vlan 20");
+
+                root.setField("/profiles/office", "vlan", 0);
+                assertThat(awaitState(push, "/switches/a", State.FAILED).error())
+                        .isEqualTo("exit code 65: the profile has no VLAN");
+                root.remove("/switches/a");
+                awaitArrival(push);
+
+                assertThat(folder.resolve("a.conf")).doesNotExist();
+                assertThat(push.printed())
+                        .containsOnlyOnce("push: /switches/b is applied\n")
+                        .contains("push: /switches/a is removed\n");
+            }
+            cli.run(
+                            "reconcile",
+                            "--forget",
+                            "push",
+                            "--server",
+                            url,
+                            "--token-file",
+                            cli.file("token", token).toString())
+                    .isNote("push is forgotten; a reconciler with this name calls every target again");
+            assertThat(root.reconcilers().list()).isEmpty();
+        }
+    }
+
+    @Test
+    void stdinHasTheTargetAndWhatItReads() {
+        try (RunningCommand push =
+                start("/switches/a", RECORD, "--refs", "--read", "/profiles/new", "--read", "/switches/b/ports")) {
+            awaitArrival(push);
+            cli.run("add", "/profiles", "name=new").commit();
+            awaitArrival(push);
+            root.remove("/switches/a");
+            awaitArrival(push);
+        }
+
+        String node = "{name: a, profile: office, ports: [{number: 1, profile: guest}]}";
+        List<JsonObject> calls = calls();
+        assertThat(calls).hasSize(3);
+        assertMembers(calls.get(0), """
+                {path: '/switches/a', wanted: %s, applied: null, removed: false, certain: false, attempt: 1,
+                 reads: {'/profiles/new': null, '/switches/b/ports': [],
+                         '/profiles/office': {name: office, vlan: 10}, '/profiles/guest': {name: guest, vlan: 20}}}
+                """.formatted(node));
+        assertMembers(calls.get(1).getAsJsonObject("reads"), "{'/profiles/new': {name: new}}");
+        assertMembers(
+                calls.get(2),
+                "{wanted: null, applied: %s, removed: true, certain: true, commit: '%s'}"
+                        .formatted(node, root.head().commit().id()));
+        assertThat(calls).map(call -> call.get("number").getAsLong()).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aFailedCallIsTriedAgainAndHasNoVariableOfRevtree() {
+        cli.with("REVTREE_TOKEN", "t").with("SITE", "Faro");
+        String script =
+                RECORD + "\n[ -e up ] || { echo \"$SITE is\ndown${REVTREE_TOKEN:-}${REVTREE_STORE:-}\"; exit 7; }";
+        try (RunningCommand push = start("/switches/b", script, "--backoff", "1h,1h", "--instance", "here")) {
+            assertThat(awaitState(push, "/switches/b", State.RETRYING).error()).isEqualTo("exit code 7: Faro is\ndown");
+            assertThat(root.reconcilers().status("push").instance()).isEqualTo("here");
+            cli.file("up", "");
+            root.reconcilers().retry("push", "/switches/b");
+            awaitArrival(push);
+
+            assertThat(push.printed())
+                    .contains("holds the lease", "attempt 1 for /switches/b failed: exit code 7: Faro is down\n");
+            cli.run("reconcile", "--forget", "push").fails(1, "running");
+        }
+        assertThat(root.reconcilers().status("push").instance()).isNull();
+    }
+
+    @Test
+    void aCommandIsKilledAtItsTimeOut() {
+        try (RunningCommand push = start("/switches/b", "sleep 600", "--timeout", "1s", "--pause-after", "1")) {
+            push.awaitPrinted("the command for /switches/b was killed");
+            push.await(() -> root.reconcilers().status("push").paused() != null);
+        }
+    }
+
+    @Test
+    void secretsAreRevealedWithAKeyOrSealedOnRequest() {
+        root.setField("/switches/b", "password", "correct-horse");
+        try (RunningCommand push = start("/switches/b", RECORD)) {
+            push.awaitPrinted("targets with secrets will fail; give --key-file FILE, or --sealed");
+        }
+        for (List<String> options : List.of(List.of("--sealed"), List.of("--key-file", key()))) {
+            root.reconcilers().forget("push");
+            try (RunningCommand push = start("/switches/b", RECORD, options.toArray(String[]::new))) {
+                awaitArrival(push);
+            }
+        }
+
+        assertThat(calls())
+                .map(call -> call.getAsJsonObject("wanted").get("password").getAsString())
+                .satisfiesExactly(
+                        text -> assertThat(text).startsWith("revtree:sealed:"),
+                        plain -> assertThat(plain).isEqualTo("correct-horse"));
+    }
+
+    @Test
+    void driftIsReportedOrRepaired() {
+        String observer = script("observe.sh", "[ -e pushed ] || { echo 'the file is gone'; exit 1; }");
+        try (RunningCommand push = start("/switches/b", "true", "--observe", observer, "--observe-every", "1s")) {
+            assertThat(awaitState(push, "/switches/b", State.DRIFTED).error()).isEqualTo("the file is gone");
+        }
+        root.reconcilers().forget("push");
+        String secondTime = "[ ! -e called ] || touch pushed; touch called";
+        try (RunningCommand push =
+                start("/switches/b", secondTime, "--observe", observer, "--observe-every", "1s", "--repair")) {
+            push.await(() -> Files.exists(folder.resolve("pushed")));
+        }
+    }
+
+    @Test
+    void inABackupAndInItsCopyEveryReconcilerIsPausedWithAllTargetsDue() {
+        String backup = "rocksdb:" + folder.resolve("backup");
+        String restored = "memory:restored-" + folder.getFileName();
+        String note = "in the copy, these reconcilers are paused with all targets due: push;";
+        try (RunningCommand push = start("/switches/*", "true")) {
+            awaitArrival(push);
+            assertThat(cli.run("backup", folder.resolve("backup").toString()).err())
+                    .contains(note);
+        }
+        try (KvStore target = KvStores.open(restored)) {
+            assertThat(cli.run("copy", "--from", backup, "--to", restored).err())
+                    .contains(note);
+            try (ConfigRoot copy = ConfigRoot.load(target)) {
+                ReconcilerStatus status = copy.reconcilers().status("push");
+                assertThat(status.paused()).isNotNull();
+                assertThat(status.due()).isEqualTo(2);
+            }
+        }
+        assertThat(root.reconcilers().status("push").paused()).isNull();
+    }
+
+    @Test
+    void wrongArgumentsAreRefusedBeforeAnythingIsRegistered() {
+        refused("push /switches/* true", 2, "then -- and the command");
+        refused("push /switches/a /switches/b -- true", 2, "one PATTERN in quotes");
+        refused("push -- true", 2, "then -- and the command");
+        refused("push /switches/* -- ./absent.sh", 1, "'./absent.sh' cannot be started: there is no such file");
+        refused("push /switches/* --observe ./absent.sh -- true", 1, "cannot be started");
+        refused("push /switches/* --repair -- true", 2, "--repair needs --observe");
+        refused("push /switches/* --timeout 0s -- true", 2, "--timeout", "from 1s to 365d");
+        refused("push /switches/* --backoff 5m,1s -- true", 2, "--backoff", "such as 1s,5m");
+        refused("push /switches/* --concurrency 0 -- true", 2, "--concurrency", "from 1 to");
+        refused("push /switches/* --calls-per-second 0 -- true", 2, "--calls-per-second", "at least");
+        refused("push /switches/* --sealed --key-file key -- true", 2, "leave out --key-file");
+        refused("push /switches/* --read /profile -- true", 1, "/profile");
+        refused("push /switch/* -- true", 1, "/switch");
+        refused("push /switches/* --branch absent -- true", 1, "absent");
+        refused(
+                "push /switches/* --server http://localhost:1 -- true",
+                2,
+                "needs the store itself",
+                "--store https://HOST");
+        refused("--forget push --sealed", 2, "--forget takes only");
+        refused("--forget push", 1, "push");
+
+        assertThat(root.reconcilers().list()).isEmpty();
+    }
+
+    private void refused(String arguments, int code, String... parts) {
+        cli.run(("reconcile " + arguments).split(" ")).fails(code, parts);
+    }
+}
