@@ -113,8 +113,14 @@ public final class Style implements ChangeLines.Highlighter {
         if (now == null) {
             return "at " + time.truncatedTo(ChronoUnit.SECONDS);
         }
-        String age = age(Duration.between(time, now).abs());
-        return time.isAfter(now) ? age.replaceFirst("(.*) ago", "in $1").replace("just now", "now") : age;
+        // The command may have waited for minutes since this style was made.
+        return moment(Duration.between(time, Instant.now()));
+    }
+
+    /** Returns a moment by its age, which is negative in the future. */
+    static String moment(Duration age) {
+        String words = age(age.abs());
+        return age.isNegative() ? words.replaceFirst("(.*) ago", "in $1").replace("just now", "now") : words;
     }
 
     /** Returns a time in the largest unit of which there are at least two. */

@@ -160,4 +160,11 @@ class StyleTest {
                     .isInstanceOf(Output.ReaderGoneException.class);
         }
     }
+
+    @Test
+    void aMomentIsInThePastOrInTheFuture() {
+        assertThat(Style.moment(Duration.ofMinutes(3))).isEqualTo("3 minutes ago");
+        assertThat(Style.moment(Duration.ofSeconds(-20))).isEqualTo("in 20 seconds");
+        assertThat(Style.moment(Duration.ofMillis(-500))).isEqualTo("now");
+    }
 }
