@@ -57,6 +57,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-reconciler</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Its jar runs as a process, and stays off the class path. -->
       <groupId>io.revtree</groupId>
       <artifactId>config-cli</artifactId>

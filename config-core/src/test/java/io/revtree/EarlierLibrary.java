@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * The library in the jar of an earlier release, called by reflection. It shares only the interface of stores with this
  * build, so both can work on one store in memory.
  */
-final class EarlierLibrary extends URLClassLoader {
+public final class EarlierLibrary extends URLClassLoader {
 
     /** System property with the path of the jar. */
-    static final String PROPERTY = "revtree.it.earlier";
+    public static final String PROPERTY = "revtree.it.earlier";
 
     private static final String SHARED = KvStore.class.getPackageName();
 
-    EarlierLibrary() {
+    public EarlierLibrary() {
         super(new URL[] {jar()}, ClassLoader.getPlatformClassLoader());
     }
 
@@ -43,7 +44,7 @@ final class EarlierLibrary extends URLClassLoader {
     }
 
     /** Calls a static method of a class in {@code io.revtree}. */
-    Object callStatic(String type, String method, Object... arguments) {
+    public Object callStatic(String type, String method, Object... arguments) {
         try {
             return invoke(loadClass("io.revtree." + type), null, method, arguments);
         } catch (ClassNotFoundException e) {
@@ -52,8 +53,14 @@ final class EarlierLibrary extends URLClassLoader {
     }
 
     /** Calls a method of an object of the earlier release. */
-    Object call(Object target, String method, Object... arguments) {
+    public Object call(Object target, String method, Object... arguments) {
         return invoke(target.getClass(), target, method, arguments);
+    }
+
+    /** Lets a root of the earlier release prune all but the newest and the tagged commits, and collect garbage. */
+    public void pruneAndCollect(Object root, Duration grace) {
+        call(root, "prune", call(callStatic("Retention", "latestAndTagged"), "grace", grace));
+        call(root, "collectGarbage");
     }
 
     /** Returns the result of a method, or its class for a method without one. */

@@ -62,11 +62,6 @@ class EarlierProgramTest {
         return earlier.callStatic("ConfigRoot", "load", store);
     }
 
-    private void pruneAndCollectEarlier(Object root, Duration grace) {
-        earlier.call(root, "prune", earlier.call(earlier.callStatic("Retention", "latestAndTagged"), "grace", grace));
-        earlier.call(root, "collectGarbage");
-    }
-
     private static void assertSound(KvStore checked) {
         Verification found = ConfigRoot.verify(checked);
         assertThat(found.faults()).isEmpty();
@@ -92,7 +87,7 @@ class EarlierProgramTest {
                 assertThat(((Map<?, ?>) earlier.call(root, "branches")).keySet().toArray())
                         .containsExactly("main");
                 writers.awaitQueue();
-                pruneAndCollectEarlier(root, Duration.ofHours(1));
+                earlier.pruneAndCollect(root, Duration.ofHours(1));
             }
             writers.awaitQueue();
             earlier.callStatic("ConfigRoot", "copy", store, other);
@@ -117,7 +112,7 @@ class EarlierProgramTest {
             Object old = loadEarlier();
             earlier.call(old, "remove", "/adapters/0");
             earlier.call(old, "merge", "work", "main");
-            pruneAndCollectEarlier(old, Duration.ZERO);
+            earlier.pruneAndCollect(old, Duration.ZERO);
             assertThat(earlier.call(earlier.call(old, "verify"), "faults")).isEqualTo(List.of());
             earlier.callStatic("ConfigRoot", "copy", store, other);
             earlier.call(old, "close");
@@ -141,7 +136,7 @@ class EarlierProgramTest {
             for (int round = 0; round < 5; round++) {
                 names.forEach(name -> write(name, 3));
                 earlier.call(old, "remove", "/adapters/" + round);
-                pruneAndCollectEarlier(old, Duration.ofMinutes(graceMinutes));
+                earlier.pruneAndCollect(old, Duration.ofMinutes(graceMinutes));
                 assertSound(store);
 
                 root.add("/adapters", Sample.adapter("later" + round));
@@ -182,7 +177,7 @@ class EarlierProgramTest {
             Object plain = earlier.call(old, "branch", "plain");
             earlier.call(plain, "remove", "/adapters/2");
             assertThatThrownBy(() -> earlier.call(plain, "merge", "main")).hasMessageContaining("bytes too many");
-            pruneAndCollectEarlier(old, Duration.ZERO);
+            earlier.pruneAndCollect(old, Duration.ZERO);
             earlier.call(old, "close");
 
             root.refresh();

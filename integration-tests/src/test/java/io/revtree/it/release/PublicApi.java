@@ -2,6 +2,7 @@ package io.revtree.it.release;
 
 import io.revtree.ConfigRoot;
 import io.revtree.metrics.RevtreeMetrics;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.spring.ConfigChanged;
 import io.revtree.store.KvStore;
@@ -44,6 +45,7 @@ final class PublicApi {
             HttpStoreProvider.class,
             RedisStoreProvider.class,
             RocksDbStoreProvider.class,
+            Reconciler.class,
             RevtreeServer.class,
             RevtreeMetrics.class,
             ConfigChanged.class);

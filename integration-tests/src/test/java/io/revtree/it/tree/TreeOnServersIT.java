@@ -1,6 +1,7 @@
 package io.revtree.it.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
@@ -14,16 +15,19 @@ import io.revtree.it.stand.Server;
 import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,6 +70,9 @@ class TreeOnServersIT {
 
     @Test
     void aTreeContinuesAfterRestartsOfItsServersAndKeepsItsCommits() {
+        assumeTrue(
+                topology != Topology.CASSANDRA || Boolean.getBoolean("revtree.it.long"),
+                "CassandraBusyIT restarts the node below a tree; two more starts belong to long runs");
         try (Servers servers = Stand.start(topology);
                 KvStore store = KvStores.open(servers.url(tree));
                 ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance())) {
@@ -180,6 +187,39 @@ class TreeOnServersIT {
                 assertThat(refused).hasValue(1);
                 assertThat(after.exists("/adapters/to-" + target)).isEqualTo(after.exists("/adapters/" + target));
             }
+        }
+    }
+
+    @Test
+    void aReconcilerAppliesChangesAndItsSuccessorKnowsWhatWasApplied() throws InterruptedException {
+        String url = Stand.shared(topology).url(tree);
+        List<String> calls = new CopyOnWriteArrayList<>();
+        try (KvStore store = KvStores.open(url);
+                ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance())) {
+            root.transactVoid(tx -> List.of("a", "b", "c").forEach(id -> tx.add("/adapters", adapter(id, 0))));
+            reconcile(root, calls);
+        }
+        assertThat(calls).containsExactlyInAnyOrder("push /adapters/a", "push /adapters/b", "push /adapters/c");
+        calls.clear();
+        try (KvStore store = KvStores.open(url);
+                ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+            root.update("/adapters/a", adapter("a", 1));
+            root.remove("/adapters/b");
+            assertThat(root.reconcilers().status("push").due()).isEqualTo(2);
+            reconcile(root, calls);
+        }
+        assertThat(calls).containsExactlyInAnyOrder("push /adapters/a", "wipe /adapters/b");
+    }
+
+    /** Runs an instance until the head has arrived. */
+    private static void reconcile(ConfigRoot root, List<String> calls) throws InterruptedException {
+        try (Reconciler push = Reconciler.builder(root, "push", "/adapters/*", Adapter.class)
+                .start(target -> calls.add((target.isRemoved() ? "wipe " : "push ") + target.path()))) {
+            assertThat(root.reconcilers()
+                            .await("push", "main", Duration.ofMinutes(2))
+                            .isComplete())
+                    .as(push::problem)
+                    .isTrue();
         }
     }
 
