@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>config-reconciler</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
       <version>${revtree.version}</version>
     </dependency>

@@ -18,9 +18,12 @@ module io.revtree {
             io.revtree.service;
     exports io.revtree.align to
             io.revtree.service;
+    exports io.revtree.index to
+            com.google.protobuf;
     exports io.revtree.lease to
             io.revtree.reconciler;
     exports io.revtree.ledger to
+            com.google.protobuf,
             io.revtree.reconciler;
     exports io.revtree.thread to
             io.revtree.reconciler;
