@@ -201,3 +201,75 @@ interface TextError {
   /** What is wrong there, without the position. */
   problem: string;
 }
+
+/** The status of a reconciler. */
+interface Reconciler {
+  name: string;
+  pattern: string;
+  branch: string;
+  commit?: string;
+  targets: number;
+  applied: number;
+  /** The number of targets that need a call, also the failing ones. */
+  due: number;
+  failing: number;
+  drifted: number;
+  arrived: boolean;
+  oldest_due?: string;
+  /** Why it is paused. */
+  paused?: string;
+  /** The process that works; absent if no instance is running. */
+  instance?: string;
+  last_seen?: string;
+  /** Why the targets cannot be compared with the tree. */
+  problem?: string;
+  marks?: Mark[];
+}
+
+interface Reconcilers {
+  now: string;
+  items: Reconciler[];
+}
+
+type TargetState = 'APPLIED' | 'DUE' | 'RUNNING' | 'RETRYING' | 'FAILED' | 'DRIFTED';
+
+/** The status of a place: that of the target which it is or lies in, or else the numbers of the targets below it. */
+interface Mark {
+  path: string;
+  due: number;
+  failing: number;
+  drifted: number;
+  /** False if the numbers are lower bounds. */
+  exact: boolean;
+  target?: string;
+  state?: TargetState;
+  error?: string;
+}
+
+interface TargetStatus {
+  path: string;
+  state: TargetState;
+  removed: boolean;
+  applied_commit?: string;
+  applied_at?: string;
+  due_since?: string;
+  attempts: number;
+  error?: string;
+  next_try?: string;
+}
+
+/** A target with the difference between its applied state and the newest one. */
+interface UnsentTarget extends TargetStatus, Changes {
+  changed_reads: string[];
+  changed_read_count: number;
+}
+
+/** The progress of a commit towards the targets of a reconciler. */
+interface Arrival {
+  commit: string;
+  on_branch: boolean;
+  targets: number;
+  waiting: number;
+  failing: number;
+  complete: boolean;
+}

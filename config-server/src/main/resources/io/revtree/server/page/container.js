@@ -6,6 +6,7 @@ import * as edits from './edits.js';
 import {form} from './form.js';
 import {crumbs, past} from './heading.js';
 import {rows} from './rows.js';
+import {placeStatus} from './targets.js';
 
 /**
  * @param {Page} page
@@ -15,8 +16,11 @@ import {rows} from './rows.js';
 export async function container(page, url, seen) {
   const {place, at, head} = seen;
   const {path} = place;
-  /** @type {Place} */
-  const parent = await get('/v1/schema', {path: places.above(path), at: at || head});
+  /** @type {[Place, unknown]} */
+  const [parent, status] = await Promise.all([
+    get('/v1/schema', {path: places.above(path), at: at || head}),
+    placeStatus(page, seen),
+  ]);
   const count = parent.children.find((child) => child.name === places.segments(path).at(-1))?.count ?? 0;
   const isAdding = !at && url.searchParams.has('add') && page.canWrite();
   // A read-only field cannot be changed later, so it is given here.
@@ -38,7 +42,8 @@ export async function container(page, url, seen) {
         <a class="button" href=${places.link('/log', {path, at})}>History</a>
       </div>
     </div>
-    ${past(page, seen)} ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
+    ${past(page, seen)} ${status}
+    ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
     ${count ? await rows(page, url, seen, count) : isAdding ? nothing : empty(page, seen)}`;
 }
 

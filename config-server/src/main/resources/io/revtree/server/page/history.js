@@ -3,8 +3,10 @@ import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, withQuery} from './api.js';
 import {changes} from './changes.js';
 import {entered, submitted} from './dom.js';
+import {commitMarks, followArrivals} from './marks.js';
 import * as places from './places.js';
 import {putBackOf} from './put-back.js';
+import {commitStatus} from './reconcilers.js';
 import {summary} from './steps.js';
 import {commitLink, exactTime, firstLine, time} from './values.js';
 
@@ -80,7 +82,7 @@ export async function commitView(page, url) {
         <b>${commit.author}</b> ${time(commit.time)}
         <span class="note">${exactTime(commit.time)}</span> ${commitId(commit)}
       </p>
-      ${rest ? html`<p class="value">${rest}</p>` : nothing}
+      ${rest ? html`<p class="value">${rest}</p>` : nothing} ${await commitStatus(commit)}
       ${
         commit.changes
           ? changes(commit.changes, commit.change_count, {actionOf: putBackOf(page, commit)})
@@ -113,6 +115,7 @@ export async function logView(page, url) {
     if (![400, 404].includes(status) || !(isFiltered || path)) throw caught;
     return {commits: [], next: '', problem: message};
   });
+  const arrivals = await followArrivals(page.branch, commits);
   const none = isFiltered
     ? `No commit matches${next ? ' so far; older ones may' : ''}.`
     : 'No commit has changed this.';
@@ -131,6 +134,7 @@ export async function logView(page, url) {
               html`<li>
                 ${commitLink(commit)}
                 <span class="do">
+                  ${commitMarks(arrivals, commit)}
                   <a
                     class="then"
                     href=${places.href(path || '/', commit.id)}

@@ -15,9 +15,11 @@ import {listenToKeys, showKeys} from './keys.js';
 import {live} from './live.js';
 import {loginForm} from './login.js';
 import {preview} from './preview.js';
+import {reconcilersLink, reconcilersView, warnings} from './reconcilers.js';
 import {refsView} from './refs.js';
 import {parseSearch, patternOf} from './search-text.js';
 import {refuseSecretSearch} from './secrets.js';
+import {pollSoon, startPolling, stopPolling} from './status.js';
 import {openSwitcher} from './switcher.js';
 import {announce, toasts} from './toast.js';
 import {treeView} from './tree.js';
@@ -33,6 +35,7 @@ const VIEWS = new Map(
     compare: compareView,
     branches: refsView,
     violations: checkView,
+    reconcilers: reconcilersView,
   }),
 );
 
@@ -99,14 +102,14 @@ function tell(text) {
   draw();
 }
 
-const updates = live(
-  () => {
-    if (isLoading) return false; // a place that is slow to load would never appear
-    if (!controls().length) page.again();
-    return true;
-  },
-  () => draw(),
-);
+/** Shows the place again unless a form is open; returns false if that has to wait. */
+function update() {
+  if (isLoading) return false; // a place that is slow to load would never appear
+  if (!controls().length) page.again();
+  return true;
+}
+
+const updates = live(update, () => draw());
 
 /**
  * Loads the view of the URL, and shows it once it is complete, so that nothing flickers.
@@ -122,6 +125,7 @@ async function show({isUpdate = false, scroll} = {}) {
   const slow = setTimeout(() => document.body.classList.add('busy'), SLOW_MILLIS);
   try {
     caller ??= await get('/v1/caller');
+    startPolling(update);
     if (!shown) {
       shown = {url}; // the bar at the top, while the rest is read
       draw();
@@ -165,6 +169,7 @@ async function show({isUpdate = false, scroll} = {}) {
   else draw();
   drafts.restore(entry);
   if (scroll !== undefined) arrive(url, scroll);
+  pollSoon();
   viewWork.abort();
   viewWork = new AbortController();
   next.start?.(viewWork.signal);
@@ -174,6 +179,7 @@ function askForLogin() {
   shown = null;
   viewWork.abort();
   updates.watch('');
+  stopPolling();
   render(
     loginForm(() => {
       caller = null;
@@ -229,6 +235,7 @@ function frame(url, content) {
       </button>
       <nav aria-label="Main">
         ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
+        ${reconcilersLink(page, url)}
       </nav>
       <form role="search" @submit=${(/** @type {Event} */ event) => search(url, entered(submitted(event), 'text'))}>
         <input
@@ -266,7 +273,7 @@ function frame(url, content) {
         ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
       >
     </header>
-    ${divergence ? branchBar(page, divergence) : nothing}
+    ${warnings(page)} ${divergence ? branchBar(page, divergence) : nothing}
     <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>
     ${toasts}`;
 }

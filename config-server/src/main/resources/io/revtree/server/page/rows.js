@@ -4,6 +4,7 @@ import {get} from './api.js';
 import {chooseColumns} from './column-chooser.js';
 import {candidates, defaultColumns, fullName, heading, labelOf, sorted, valueAt} from './columns.js';
 import {entered, submitted} from './dom.js';
+import {childMarks, followChildren} from './marks.js';
 import * as places from './places.js';
 import {badge, isSealed} from './secrets.js';
 import {text} from './values.js';
@@ -73,6 +74,11 @@ export async function rows(page, url, seen, count) {
   const href = (changed) => places.href(path, at, {...listing, ...changed});
   const canSort = count <= SORTED_MAX || !!key;
   const {items, hasMore, isSorted} = await read(seen, canSort ? listing : {...listing, sort: ''}, given('after'));
+  const marks = await followChildren(
+    page,
+    seen,
+    items.map((item) => item.key),
+  );
 
   const hasKeys = place.fields.some((field) => field.key);
   /** @param {ChildItem} item */
@@ -101,6 +107,7 @@ export async function rows(page, url, seen, count) {
           >${hasKeys ? nothing : html`<span class="position">${item.key}</span> `}<bdi>${titleOf(item)}</bdi></a
         >
       </th>
+      ${marks ? html`<td class="status">${childMarks(marks, places.child(path, item.key))}</td>` : nothing}
       ${columns.map((column) => cell(valueAt(item.value, column)))}
     </tr>`;
 
@@ -138,7 +145,7 @@ export async function rows(page, url, seen, count) {
               <thead>
                 <tr>
                   <th>${hasKeys ? 'Key' : 'Position'}</th>
-                  ${columns.map(top)}
+                  ${marks ? html`<th>Status</th>` : nothing} ${columns.map(top)}
                 </tr>
               </thead>
               <tbody>

@@ -9,12 +9,14 @@ import {container} from './container.js';
 import {fields} from './fields.js';
 import {form} from './form.js';
 import {commitAt, crumbs, past} from './heading.js';
+import {childMarks, followChildren} from './marks.js';
 import {originsOf} from './origins.js';
 import {hasShifted} from './positions.js';
 import {referencesOf, referrers} from './references.js';
 import {renameForm} from './rename.js';
 import {isSealed} from './secrets.js';
 import {pairsOf, stateAt, steps} from './steps.js';
+import {placeStatus} from './targets.js';
 import {commitLink} from './values.js';
 
 const HISTORY = 6;
@@ -58,7 +60,15 @@ async function node(page, url, seen, isUpdate) {
   ]);
   const values = at ? then : now;
   if (!values) return null;
-  const pairs = await pairsOf(place, log.commits);
+  const [pairs, status, marks] = await Promise.all([
+    pairsOf(place, log.commits),
+    placeStatus(page, seen),
+    followChildren(
+      page,
+      seen,
+      place.children.filter((child) => child.count || child.set).map((child) => child.name),
+    ),
+  ]);
 
   const isShifted = commit && (await hasShifted(place, commit.id, head));
   const previous = isUpdate && last.path === path ? last.values : null;
@@ -113,7 +123,7 @@ async function node(page, url, seen, isUpdate) {
         }
       </div>
     </div>
-    ${past(page, seen, !now)}
+    ${past(page, seen, !now)} ${status}
     ${
       isRenamed
         ? renameForm(page, seen)
@@ -121,7 +131,7 @@ async function node(page, url, seen, isUpdate) {
           ? await form(page, url, seen, {fields: editable, values, submit: save})
           : fields(page, seen, {values, now: isShifted ? null : now, origins, previous, references})
     }
-    ${children(seen)} ${referrers(references, seen)}
+    ${children(seen, marks)} ${referrers(references, seen)}
     <div class="section">
       <h2>History</h2>
       ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}
@@ -129,8 +139,11 @@ async function node(page, url, seen, isUpdate) {
     ${steps(path, log, pairs)}`;
 }
 
-/** @param {Seen} seen */
-function children({place, at}) {
+/**
+ * @param {Seen} seen
+ * @param {import('./marks.js').MarksFeed} marks
+ */
+function children({place, at}, marks) {
   if (!place.children.length) return nothing;
   return html`<h2>Inside</h2>
     <ul class="children">
@@ -139,7 +152,8 @@ function children({place, at}) {
           html`<li>
             <a class="item" href=${places.href(places.child(place.path, child.name), at)}
               >${child.name}
-              <small>${child.container ? child.count?.toLocaleString('en') : child.set ? '' : 'not set'}</small></a
+              <small>${child.container ? child.count?.toLocaleString('en') : child.set ? '' : 'not set'}</small
+              >${childMarks(marks, places.child(place.path, child.name))}</a
             >
           </li>`,
       )}
@@ -165,6 +179,7 @@ async function missing(page, seen) {
     <div class="head">
       <h1 tabindex="-1"><bdi>${places.title(path)}</bdi></h1>
     </div>
+    ${await placeStatus(page, seen)}
     <div class="panel blank">
       ${
         before

@@ -1,0 +1,210 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.CommitOptions;
+import io.revtree.ConfigRoot;
+import io.revtree.examples.access.Adapter;
+import io.revtree.examples.access.Device;
+import io.revtree.examples.access.Network;
+import io.revtree.examples.access.Port;
+import io.revtree.reconciler.PermanentFailure;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.Target;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** The page shows whether changes have arrived at the targets of a real reconciler, and lets operators retry and pause. */
+class PageReconcilersIT {
+
+    private static final String FIRST = "/devices/olt-01";
+    private static final String SECOND = "/devices/olt-02";
+    private static final String MARKUP = "<b>refused</b> & <img src=x>";
+
+    /** The exception with which each device answers. */
+    private final Map<String, Exception> faults = new ConcurrentHashMap<>();
+
+    private final TokenFile tokens;
+    private final ServedNetwork network;
+    private final ConfigRoot root;
+
+    PageReconcilersIT(@TempDir Path folder) {
+        tokens = new TokenFile(folder.resolve("tokens"));
+        Network.Builder tree =
+                Network.newBuilder().addAdapters(Adapter.newBuilder().setId("xgs"));
+        for (int i = 1; i <= 3; i++) {
+            tree.addDevices(Device.newBuilder()
+                    .setId("olt-0" + i)
+                    .setAdapter("xgs")
+                    .setVlan(i)
+                    .addPorts(Port.newBuilder().setPortNo(1)));
+        }
+        network = new ServedNetwork(
+                ServedNetwork.memory(),
+                store -> ConfigRoot.create(store, tree.build()),
+                builder -> builder.tokens(tokens));
+        root = network.root;
+    }
+
+    @AfterEach
+    void close() {
+        network.close();
+    }
+
+    private void push(Target<Device> target) throws Exception {
+        Adapter unused = target.view().get("/adapters/xgs", Adapter.class);
+        Exception fault = faults.get(target.path());
+        if (fault != null) {
+            throw fault;
+        }
+    }
+
+    /** Starts the reconciler, and waits until all targets are applied. A failed call is repeated only on request. */
+    private Reconciler start() throws InterruptedException {
+        Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                .instance("controller-1")
+                .backoff(Duration.ofHours(1), Duration.ofHours(1))
+                .start(this::push);
+        assertThat(root.reconcilers()
+                        .await("push", "main", Duration.ofMinutes(1))
+                        .isComplete())
+                .isTrue();
+        return push;
+    }
+
+    private void setVlan(String path, int vlan) {
+        Device unused = root.with(CommitOptions.standard().author("Anna").message("Move to VLAN " + vlan))
+                .edit(
+                        path,
+                        Device.class,
+                        device -> device.toBuilder().setVlan(vlan).build());
+    }
+
+    private void logIn(Browser browser, Role role, String place) throws IOException {
+        browser.go(place);
+        browser.find("input[name=token]").sendKeys(tokens.add("Anna", role), Keys.ENTER);
+        browser.find(".who", "Anna");
+    }
+
+    @Test
+    void aChangeIsSeenFailingAndArriving() throws Exception {
+        try (Reconciler push = start();
+                Browser browser = Browser.open(network.server)) {
+            browser.resize(1100, 700);
+            logIn(browser, Role.WRITE, "/tree/devices");
+            browser.find("tr:has([href$=olt-01]) .mark", "applied");
+            String applied = root.head().commit().id().toString();
+
+            faults.put(FIRST, new IOException("no answer from 10.0.0.1:830 within 30 s"));
+            setVlan(FIRST, 300);
+            browser.find("tr:has([href$=olt-01]) .mark", "retrying");
+            browser.find("tr:has([href$=olt-02]) .mark", "applied");
+            browser.find(".delivery", "1 failing");
+
+            browser.find("nav a", "History").click();
+            browser.find(".log li:nth-child(2) .mark", "arrived");
+            browser.find(".log li:first-child .mark", "1 failing");
+            browser.find(".log .commit").click();
+            browser.find(".delivery", "2 of 3 targets have it");
+
+            browser.find(".changes a", FIRST).click();
+            assertThat(browser.find(".delivery", "next try in").getText()).contains("1 attempt", "no answer from");
+            assertThat(browser.find(".delivery .changes tr").getText()).contains("vlan", "1", "300");
+            assertThat(browser.violations()).isEmpty();
+            PagePicturesIT.take(browser, "target.png");
+
+            root.reconcilers().pause("push", "Anna");
+            Adapter unused = root.edit(
+                    "/adapters/xgs",
+                    Adapter.class,
+                    adapter -> adapter.toBuilder().setVendor("Lumen").build());
+            browser.find(".delivery .reads", "/adapters/xgs");
+            root.reconcilers().resume("push");
+            browser.awaitGone(".delivery .reads");
+            browser.find(".delivery", "next try in");
+
+            browser.find(".children a", "ports").click();
+            browser.find(".delivery", "as a part of " + FIRST);
+            faults.clear();
+            browser.find(".delivery button", "Retry").sendKeys(Keys.ENTER);
+            browser.find(".delivery .mark", "applied");
+            assertThat(browser.focused().getText()).isEqualTo("Send again");
+            assertThat(root.reconcilers().status(push.name()).failing()).isZero();
+
+            browser.go("/tree/devices?at=" + applied);
+            browser.find("nav a", "Reconcilers");
+            assertThat(browser.all("main .mark"))
+                    .as("marks of an earlier state")
+                    .isEmpty();
+            root.branch("draft", "main");
+            browser.go("/tree/devices?branch=draft");
+            browser.find("nav a", "Reconcilers");
+            assertThat(browser.all(".mark")).as("marks of another branch").isEmpty();
+        }
+    }
+
+    @Test
+    void anAdminPausesAndSeesThatNoInstanceRuns() throws Exception {
+        try (Reconciler push = start();
+                Browser browser = Browser.open(network.server)) {
+            faults.put(FIRST, new IOException("no answer from 10.0.0.1:830 within 30 s"));
+            faults.put(SECOND, new PermanentFailure(MARKUP));
+            setVlan(FIRST, 300);
+            setVlan(SECOND, 4010);
+            logIn(browser, Role.ADMIN, "/reconcilers");
+            WebElement error = browser.find(".pending-targets samp", MARKUP);
+            browser.find(".counts", "2 failing");
+            assertThat(browser.violations()).isEmpty();
+            assertThat(browser.violationsInTheDark()).isEmpty();
+
+            // The line above the focused one goes.
+            browser.find("button[aria-label='Retry " + SECOND + "']").sendKeys(Keys.SHIFT);
+            faults.remove(FIRST);
+            root.reconcilers().retry("push", FIRST);
+            browser.awaitGone("a[href$=olt-01]");
+            assertThat(browser.focused().getDomAttribute("aria-label")).isEqualTo("Retry " + SECOND);
+            assertThat(error.getText()).isEqualTo(MARKUP);
+
+            browser.find("button", "Pause").click();
+            browser.find(".reconciler .warning", "Anna");
+            browser.find(".warning", "push is paused");
+            faults.clear();
+            browser.find("button", "Retry all").click();
+            browser.find(".pending-targets", "waits for the end of the pause");
+            browser.find("button", "Resume").click();
+            browser.find(".counts", "3 of 3 applied");
+
+            push.stop(Duration.ZERO);
+            root.remove(SECOND);
+            browser.find(".warning", "No instance of push is running");
+            browser.find(".pending-targets a", SECOND).click();
+            browser.find(".delivery", "removed from the tree");
+            browser.find(".delivery", "waits for an instance");
+        }
+    }
+
+    @Test
+    void aReaderHasNoButtonsAndATreeWithoutReconcilersNoTraceOfThem() throws Exception {
+        try (Browser browser = Browser.open(network.server)) {
+            logIn(browser, Role.READ, "/tree/devices");
+            browser.find(".rows a", "olt-01").click();
+            browser.find("main tr", "vlan");
+            assertThat(browser.all("live-status > *")).isEmpty();
+            assertThat(browser.requests()).contains("/v1/reconcilers").doesNotContain("/v1/reconcilers?");
+
+            start().close();
+            setVlan(FIRST, 300);
+            browser.go("/reconcilers");
+            browser.find(".pending-targets", FIRST);
+            assertThat(browser.all("main button")).isEmpty();
+        }
+    }
+}
