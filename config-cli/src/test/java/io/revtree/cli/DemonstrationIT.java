@@ -88,6 +88,9 @@ class DemonstrationIT {
             String community = "/v1/tree/devices/onu-07-11?field=snmp_community";
             assertThat(get(browser, login.resolve(community))).contains("revtree:sealed:");
             assertThat(get(browser, login.resolve(community + "&reveal=true"))).contains("fjord-7Kq2");
+            assertThat(get(browser, login.resolve("/v1/reconcilers"))).contains("simulated-devices", "revtree demo");
+            assertThat(get(browser, login.resolve("/v1/reconcilers/simulated-devices/target?path=/devices/onu-01-02")))
+                    .contains("applied_commit", "4010");
             assertThat(login.getPort()).isEqualTo(port);
             assertThat(lines.readLine()).startsWith("# ");
             HttpRequest asBen = HttpRequest.newBuilder(login.resolve("/v1/caller"))

@@ -89,6 +89,6 @@ class PackageOrderTest {
                         .map(Dependency::getOriginClass)
                         .filter(user -> !user.getPackageName().startsWith(CLI + ".admin"))
                         .map(PackageOrderTest::outermost))
-                .containsOnly(CLI + ".command.OpenTree", CLI + ".demo.DemoPage");
+                .containsOnly(CLI + ".command.OpenTree", CLI + ".demo.DemoPage", CLI + ".demo.SimulatedDevices");
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "The demonstration imports the network into a RocksDB store in a folder, changes it and restores it. A new"
                     + " process then checks the data on the disk, rules refuse two mistakes, and a secret is sealed and revealed. Each command is printed before it runs. The folder of"
                     + " an earlier demonstration is replaced.",
-            "With --page, the network is in memory, and a browser shows it with its history. The command also prints tokens of two other users."
+            "With --page, the network is in memory, and a browser shows it with its history, while simulated devices catch up with it. The command also prints tokens of two other users."
         })
 public final class DemoCommand extends Subcommand {
 

@@ -4,6 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.cli.command.Author;
@@ -16,6 +17,7 @@ import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
@@ -38,13 +40,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Demo that serves the example network to a browser, with backdated commits by several authors. It is kept in memory, so that
+ * Demo that serves the example network to a browser, with backdated commits by several authors and simulated devices. It is kept in memory, so that
  * nothing is left behind.
  */
 final class DemoPage {
 
     private static final int SECONDS_TO_CLOSE = 5;
     private static final String DEVICE = "/devices/onu-07-11";
+    private static final String REFUSING = "/devices/onu-01-02";
     private static final String FLOW = "/devices/olt-07/flows/30064771073";
 
     /** Level of the server's log of requests, which {@code serve} prints. */
@@ -74,7 +77,8 @@ final class DemoPage {
                 KvStore store = KvStores.open("memory:");
                 PrivateFolder folder =
                         new PrivateFolder(Files.createTempDirectory(terminal.temporaryFolder(), "revtree-demo"));
-                ConfigRoot root = network(store, Keyring.generate(folder.path().resolve("key")))) {
+                ConfigRoot root = network(store, Keyring.generate(folder.path().resolve("key")));
+                Reconciler devices = SimulatedDevices.start(root)) {
             TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
             String writer = tokens.add("Ben", Role.WRITE);
             String reader = tokens.add("Rita", Role.READ);
@@ -85,11 +89,16 @@ final class DemoPage {
             out.line("# Other users log in with these tokens, or send them as Authorization: Bearer TOKEN.");
             out.line("Ben\twrite\t" + writer);
             out.line("Rita\tread\t" + reader);
+            out.line(
+                    "# The devices are simulated. Each change takes some seconds to reach them; Reconcilers shows how far it is.");
             out.flush();
             if (terminal.hasReader()) {
                 DesktopBrowser.open(page, terminal.environment());
             }
-            end.await(server::close);
+            end.await(() -> {
+                devices.stop(Duration.ZERO);
+                server.close();
+            });
         } catch (IOException e) {
             throw new CommandFault("the page cannot be shown: " + Text.reason(e), e);
         }
@@ -143,19 +152,34 @@ final class DemoPage {
         age = Duration.ofHours(3);
         by(root, "night shift", "The customer left").remove("/devices/onu-20-48");
         age = Duration.ZERO;
+        SimulatedDevices.install(root);
+        rollOut(root);
         return root;
+    }
+
+    /** Makes the commits that the simulated devices still have to get when the page opens. */
+    private void rollOut(ConfigRoot root) {
+        by(root, "planning", "Offer the gigabit plan in five offices").transactVoid(transaction -> {
+            for (String key : transaction
+                    .keys("/devices")
+                    .filter(key -> key.matches("onu-0[3-7]-.*"))
+                    .toList()) {
+                set(root, transaction, "/devices/" + key, "labels.plan=gigabit");
+            }
+        });
+        set(root, 0, "night shift", "Move to a free VLAN", REFUSING, "vlan=" + (SimulatedDevices.VLAN_MAX + 10));
     }
 
     private void set(ConfigBranch branch, int daysAgo, String author, String message, String path, String... fields) {
         age = Duration.ofDays(daysAgo);
-        by(branch, author, message).transactVoid(transaction -> {
-            FieldUpdate update = Assignments.toSet(
-                            List.of(fields),
-                            transaction.get(path),
-                            branch.head().schema())
-                    .update();
-            transaction.update(path, update.message(), update.mask());
-        });
+        by(branch, author, message).transactVoid(transaction -> set(branch, transaction, path, fields));
+    }
+
+    private static void set(ConfigBranch branch, ConfigTransaction transaction, String path, String... fields) {
+        FieldUpdate update = Assignments.toSet(
+                        List.of(fields), transaction.get(path), branch.head().schema())
+                .update();
+        transaction.update(path, update.message(), update.mask());
     }
 
     private static ConfigBranch by(ConfigBranch branch, String author, String message) {
