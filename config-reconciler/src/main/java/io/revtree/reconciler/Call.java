@@ -131,6 +131,7 @@ final class Call {
         AssignedTarget<M> target =
                 new AssignedTarget<>(assignment, typed.type(), typed.isSealed() ? null : errors::hide);
         if (lease.tenure() != tenure || !takesSlot()) {
+            abandon(); // a renewal that is under way may prolong the tenure, and this must not count as a success then
             return null;
         }
         Settings.Observing<M> observing = typed.observing();
