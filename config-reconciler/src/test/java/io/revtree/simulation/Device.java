@@ -109,6 +109,10 @@ final class Device {
         mayRepeat = allow;
     }
 
+    long callsSince(long time) {
+        return calls.stream().filter(call -> call.began >= time).count();
+    }
+
     boolean hasOpenCall() {
         return calls.stream().anyMatch(call -> call.ended == Long.MAX_VALUE && !call.instance.isDead());
     }

@@ -103,6 +103,7 @@ final class Instance extends SimulatedProcess {
             note("stops within " + grace);
             graceEnd = scheduler.now() + grace.toNanos();
             started.stop(grace);
+            scheduler.rest(random.nextBoolean() ? 20 * SECOND : 0); // an open root lets it record late calls
             root.close();
         } finally {
             goneAt = scheduler.now();

@@ -38,6 +38,9 @@ final class Model {
     /** The time until which a retry of a target may still land. */
     private final Map<String, Long> retries = new HashMap<>();
 
+    /** The beginning of the last retry of a target that was acknowledged. */
+    private final Map<String, Long> retried = new HashMap<>();
+
     private long doubtfulUntil;
 
     Model(ConfigRoot root, List<Device> devices, Scheduler scheduler, Trace trace) {
@@ -93,6 +96,8 @@ final class Model {
                                 .toList());
         for (Device device : devices) {
             if (!pending.containsKey(device.path())) {
+                Long retry = retried.remove(device.path());
+                device.check(retry == null || device.callsSince(retry) > 0, "a retry is not followed by a call");
                 device.allowRepeat(false);
             } else if (scheduler.now() < Math.max(doubtfulUntil, retries.getOrDefault(device.path(), 0L))
                     || device.hasUnrecordedLateCall()) {
@@ -160,12 +165,14 @@ final class Model {
                         "the target waits after a change: " + target));
     }
 
-    /** Runs a retry, which is a cause for repeating a call. */
+    /** Runs a retry, which must be followed by a call, and is a cause for repeating one. */
     void retrying(String path, Runnable retry) {
         retries.put(path, Long.MAX_VALUE);
         device(path).allowRepeat(pending.containsKey(path));
+        long began = scheduler.now();
         try {
             retry.run();
+            retried.put(path, began);
         } finally {
             retries.put(path, scheduler.now() + LANDING_NANOS);
         }

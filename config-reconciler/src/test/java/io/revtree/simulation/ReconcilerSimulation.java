@@ -232,7 +232,11 @@ final class ReconcilerSimulation {
             case 0, 1 -> model().retrying(path, () -> reconcilers.retry(NAME, path));
             case 2 -> {
                 reconcilers.pause(NAME, "operator");
+                long paused = scheduler.now();
                 scheduler.rest(random.nextLong(15 * SECOND));
+                // One call may have been recorded before the pause.
+                model().devices()
+                        .forEach(device -> device.check(device.callsSince(paused) <= 1, "calls begin during a pause"));
                 reconcilers.resume(NAME);
             }
             case 3 -> reconcilers.resume(NAME);
