@@ -39,6 +39,10 @@
       <artifactId>config-secrets</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-reconciler</artifactId>
+    </dependency>
+    <dependency>
       <!-- For its stores over stores; the tests are not run here. -->
       <groupId>io.revtree</groupId>
       <artifactId>config-persistence-tck</artifactId>

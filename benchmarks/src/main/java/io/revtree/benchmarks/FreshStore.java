@@ -74,6 +74,11 @@ final class FreshStore implements AutoCloseable {
 
     /** Returns the size of all objects. */
     long bytes() {
+        return bytes(store);
+    }
+
+    /** Returns the size of all objects in any store. */
+    static long bytes(KvStore store) {
         try (Stream<BlobId> scanned = store.scanBlobs()) {
             List<BlobId> ids = scanned.toList();
             long bytes = 0;
