@@ -51,6 +51,10 @@ final class OpenCalls {
         return calls.isEmpty();
     }
 
+    boolean haveAllEnded() {
+        return calls.values().stream().noneMatch(Call::takesSlot);
+    }
+
     /** Returns the free slots. Targets that have failed before are likely to hang, so they get at most half of all. */
     Slots slots() {
         int all = 0;
