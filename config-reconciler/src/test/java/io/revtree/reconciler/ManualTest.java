@@ -1,0 +1,95 @@
+package io.revtree.reconciler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.campus.Profile;
+import io.revtree.campus.Switch;
+import io.revtree.reconciler.Reconciler.OnDrift;
+import io.revtree.status.Arrival;
+import io.revtree.status.TargetStatus.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+
+/** The examples of the library in docs/reconcilers.md. */
+class ManualTest extends Campuses {
+
+    private static final class Devices {
+
+        private final Map<String, Integer> vlans = new ConcurrentHashMap<>();
+        private final Map<String, Integer> mtus = new ConcurrentHashMap<>();
+
+        void push(Switch device, Profile profile) {
+            vlans.put(path(device.getName()), device.getVlan());
+            mtus.put(path(device.getName()), profile.getMtu());
+        }
+
+        void wipe(String path) {
+            vlans.remove(path);
+        }
+
+        int vlan(String path) {
+            return vlans.getOrDefault(path, 0);
+        }
+    }
+
+    private final Devices devices = new Devices();
+
+    @Test
+    void theFirstExampleBringsAChangeToItsDevice() throws Exception {
+        ConfigRoot root = create(1);
+        root.setField(path("s0"), "profile", "office");
+
+        Reconciler push = Reconciler.builder(root, "push", "/sites/*/switches/*", Switch.class)
+                .concurrency(16)
+                .timeout(Duration.ofSeconds(30))
+                .start(target -> {
+                    if (target.isRemoved()) {
+                        devices.wipe(target.path());
+                    } else {
+                        String profile = ConfigPath.format(
+                                "/profiles/{}", target.wanted().getProfile());
+                        devices.push(target.wanted(), target.view().get(profile, Profile.class));
+                    }
+                });
+
+        root.setField("/sites/a/switches/s0", "vlan", 20);
+        Arrival arrival = root.reconcilers().await("push", "main", Duration.ofMinutes(5));
+        push.close();
+
+        assertThat(arrival.isComplete()).isTrue();
+        assertThat(devices.vlan(path("s0"))).isEqualTo(20);
+        assertThat(devices.mtus).containsEntry(path("s0"), 1500);
+        assertIsInTheManual("## Library");
+    }
+
+    @Test
+    void theExampleOfDriftReportsIt() throws IOException {
+        ConfigRoot root = create(1);
+        Reconciler.Builder<Switch> builder = push(root);
+        Duration interval = Duration.ofMillis(5);
+
+        builder.observe(interval, OnDrift.REPORT, target -> {
+            int vlan = devices.vlan(target.path());
+            return vlan == target.wanted().getVlan() ? null : "has the VLAN " + vlan;
+        });
+
+        start(builder, target -> {});
+        assertThat(awaitState(root, "s0", State.DRIFTED).error()).isEqualTo("has the VLAN 0");
+        assertIsInTheManual("## Drift");
+    }
+
+    private static void assertIsInTheManual(String heading) throws IOException {
+        String example = Files.readString(Path.of("../docs/reconcilers.md"))
+                .split(heading, -1)[1]
+                .split("```(java)?", -1)[1];
+        assertThat(Files.readString(Path.of("src/test/java/io/revtree/reconciler/ManualTest.java")))
+                .containsIgnoringWhitespaces(example);
+    }
+}
