@@ -42,6 +42,7 @@ class PageResourceTest {
                         PROXY + "/page/page.css",
                         PROXY + "/page/values.css",
                         PROXY + "/page/editor.css",
+                        PROXY + "/page/status.css",
                         PROXY + "/page/page.js");
     }
 
