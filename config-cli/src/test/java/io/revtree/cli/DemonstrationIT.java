@@ -1,7 +1,5 @@
 package io.revtree.cli;
 
-import static io.revtree.cli.RunnableJar.JAR;
-import static io.revtree.cli.RunnableJar.JAVA;
 import static io.revtree.cli.RunnableJar.REVTREE;
 import static io.revtree.cli.RunnableJar.assertEndsOnSignal;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +31,9 @@ class DemonstrationIT {
 
     @BeforeAll
     static void runDemo() throws Exception {
-        shown = run(List.of("demo", "here")).succeeds().out();
+        shown = ProgramRun.of(folder, RunnableJar.archivingCommand(List.of("demo", "here")), Map.of())
+                .succeeds()
+                .out();
     }
 
     @Test
@@ -63,15 +63,8 @@ class DemonstrationIT {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Process process = new ProcessBuilder(
-                        JAVA,
-                        "-Djava.io.tmpdir=" + empty,
-                        "-jar",
-                        JAR.toString(),
-                        "demo",
-                        "--page",
-                        "--port",
-                        String.valueOf(port))
+        Process process = new ProcessBuilder(RunnableJar.command(
+                        List.of("demo", "--page", "--port", String.valueOf(port)), "-Djava.io.tmpdir=" + empty))
                 .directory(empty.toFile())
                 .redirectError(folder.resolve("err-page").toFile())
                 .start();

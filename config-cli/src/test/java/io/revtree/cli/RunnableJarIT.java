@@ -1,7 +1,5 @@
 package io.revtree.cli;
 
-import static io.revtree.cli.RunnableJar.JAR;
-import static io.revtree.cli.RunnableJar.JAVA;
 import static io.revtree.cli.RunnableJar.REVTREE;
 import static io.revtree.cli.RunnableJar.assertEndsOnSignal;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +37,14 @@ class RunnableJarIT {
 
     @BeforeAll
     static void createTree() throws Exception {
-        run(List.of("demo", "here")).succeeds();
+        Path schema = Files.writeString(folder.resolve("network.proto"), CommandLineRun.NETWORK_SOURCE);
+        Path inventory =
+                Files.writeString(folder.resolve("inventory.json"), CommandLineRun.resource("/access/inventory.json"));
+        Map<String, String> store = Map.of("REVTREE_STORE", "rocksdb:here/store");
+        runJar(List.of("init", "--schema", schema.toString(), "--root", "access.Network"), store)
+                .succeeds();
+        runCommand(RunnableJar.archivingCommand(List.of("import", inventory.toString())), store)
+                .succeeds();
     }
 
     @Test
@@ -115,16 +120,9 @@ class RunnableJarIT {
     @Test
     void anInterruptEndsWatchAndRemovesItsTemporaryFiles() throws Exception {
         Files.createDirectories(folder.resolve("scratch"));
-        ProcessBuilder builder = new ProcessBuilder(
-                        JAVA,
-                        "-Djava.io.tmpdir=" + folder.resolve("scratch"),
-                        "-jar",
-                        JAR.toString(),
-                        "watch",
-                        "/devices/olt-01",
-                        "--state",
-                        "--store",
-                        "rocksdb:here/store")
+        ProcessBuilder builder = new ProcessBuilder(RunnableJar.command(
+                        List.of("watch", "/devices/olt-01", "--state", "--store", "rocksdb:here/store"),
+                        "-Djava.io.tmpdir=" + folder.resolve("scratch")))
                 .directory(folder.toFile())
                 .redirectError(folder.resolve("err").toFile());
         Process process = builder.start();
@@ -158,10 +156,7 @@ class RunnableJarIT {
 
     @Test
     void theServerAnswersUntilItIsEnded() throws Exception {
-        Process process = new ProcessBuilder(
-                        JAVA,
-                        "-jar",
-                        JAR.toString(),
+        Process process = new ProcessBuilder(RunnableJar.command(List.of(
                         "serve",
                         "--listen",
                         "0",
@@ -170,7 +165,7 @@ class RunnableJarIT {
                         "--tokens",
                         "tokens",
                         "--store",
-                        "rocksdb:here/store")
+                        "rocksdb:here/store")))
                 .directory(folder.toFile())
                 .redirectError(folder.resolve("log").toFile())
                 .start();

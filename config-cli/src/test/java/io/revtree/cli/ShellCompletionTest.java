@@ -3,8 +3,12 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,17 +33,44 @@ class ShellCompletionTest {
         revtree = new CommandLineRun(folder).initSmall();
         revtree.run("add", "/adapters", "--json", "{\"id\": \"" + KEY.replace("\"", "\\\"") + "\"}")
                 .commit();
-        // The program completes; a command that is entered only prints its arguments.
         program("real", """
                 exec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' %s "$@"
                 """.formatted(
                         Path.of(System.getProperty("java.home"), "bin", "java"),
                         System.getProperty("java.class.path"),
                         Main.class.getName()));
+    }
+
+    /** Installs a revtree that completes by the given command, and only prints its arguments when it is entered. */
+    private void completeBy(String command) {
         program("revtree", """
-                [ "$1" != __complete ] || exec real "$@"
+                [ "$1" != __complete ] || { COMMAND; exit; }
                 echo "GOT $(printf '[%s]' "$@") END"
-                """);
+                """.replace("COMMAND", command));
+    }
+
+    /** Lets this JVM complete, through two named pipes, which saves the start of a JVM for each Tab key. */
+    private Closeable completeHere() throws IOException, InterruptedException {
+        Path request = folder.resolve("request");
+        Path answer = folder.resolve("answer");
+        assertThat(new ProcessBuilder("mkfifo", request.toString(), answer.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        completeBy("printf '%s\\0' \"$@\" >'" + request + "'; cat '" + answer + "'");
+        Thread answering = new Thread(() -> {
+            try {
+                for (String words = Files.readString(request); !words.isEmpty(); words = Files.readString(request)) {
+                    String[] arguments = words.substring(0, words.length() - 1).split("\0", -1);
+                    Files.writeString(answer, revtree.run(arguments).out());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        answering.setDaemon(true);
+        answering.start();
+        return () -> new RandomAccessFile(request.toFile(), "rw").close(); // an empty request ends the thread
     }
 
     private void program(String name, String script) {
@@ -84,6 +115,7 @@ class ShellCompletionTest {
     @Test
     void bashCompletesCommandsOptionsBranchesAndPaths() throws IOException {
         revtree.file(".bashrc", ". ./completion\nPS1='" + ShellSession.PROMPT + "'\n");
+        completeBy("real \"$@\"");
         try (ShellSession shell = start("bash", "bash --noprofile --rcfile .bashrc -i")) {
             completesEverything(shell);
             // Bash replaces only what follows the colon.
@@ -95,17 +127,21 @@ class ShellCompletionTest {
     }
 
     @Test
-    void zshCompletesCommandsOptionsBranchesAndPaths() throws IOException {
+    @SuppressWarnings("try")
+    void zshCompletesCommandsOptionsBranchesAndPaths() throws Exception {
         revtree.file(".zshrc", "autoload -U compinit\ncompinit -u -D\n. ./completion\n");
-        try (ShellSession shell = start("zsh", "zsh -d -i")) {
+        try (ShellSession shell = start("zsh", "zsh -d -i");
+                Closeable unused = completeHere()) {
             completesEverything(shell);
         }
     }
 
     @Test
-    void fishCompletesCommandsOptionsBranchesAndPaths() throws IOException {
+    @SuppressWarnings("try")
+    void fishCompletesCommandsOptionsBranchesAndPaths() throws Exception {
         revtree.file("prompt.fish", "function fish_prompt; echo -n '" + ShellSession.PROMPT + "'; end\n");
-        try (ShellSession shell = start("fish", "fish --no-config -C '. ./prompt.fish; . ./completion' -i")) {
+        try (ShellSession shell = start("fish", "fish --no-config -C '. ./prompt.fish; . ./completion' -i");
+                Closeable unused = completeHere()) {
             completesEverything(shell);
         }
     }

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class StarvingProgram {
 
     private static final int PIECE_BYTES = 32 * 1024;
-    private static final int ROUNDS = 30;
 
     private final ConfigRoot root;
     private final PrintStream out;
@@ -37,7 +36,7 @@ final class StarvingProgram {
         this.out = out;
     }
 
-    /** {@code args}: the URL of the tree, and the resource that runs out, {@code disk} or {@code heap}. */
+    /** {@code args}: the URL of the tree, the resource that runs out ({@code disk} or {@code heap}), a seed and the rounds. */
     public static void main(String[] args) {
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         try (KvStore store = KvStores.open(args[0]);
@@ -46,7 +45,7 @@ final class StarvingProgram {
             if (args[1].equals("disk")) {
                 starving.untilTheDiskIsFull();
             } else {
-                starving.whileTheHeapIsFull(new Random(Long.parseLong(args[2])));
+                starving.whileTheHeapIsFull(new Random(Long.parseLong(args[2])), Integer.parseInt(args[3]));
             }
         }
     }
@@ -88,8 +87,8 @@ final class StarvingProgram {
         }
     }
 
-    private void whileTheHeapIsFull(Random random) {
-        for (int round = 0; round < ROUNDS; round++) {
+    private void whileTheHeapIsFull(Random random, int rounds) {
+        for (int round = 0; round < rounds; round++) {
             int pieces = random.nextInt(12);
             fillHeap(pieces);
             boolean starved = false;

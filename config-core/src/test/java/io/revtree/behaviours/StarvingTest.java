@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Rounds;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
@@ -27,6 +28,8 @@ class StarvingTest {
      * 1,024 bytes.
      */
     private static final int FILE_BLOCKS_MAX = 3_000;
+
+    private static final int ROUNDS = Rounds.of(30);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -60,7 +63,7 @@ class StarvingTest {
     @Test
     void anOutOfMemoryErrorEndsOnlyTheCommitThatThrowsIt() throws Exception {
         List<String> lines = run("exec \"$@\"", "heap");
-        assertThat(lines.stream().filter(line -> line.startsWith("starved"))).hasSizeGreaterThan(10);
+        assertThat(lines.stream().filter(line -> line.startsWith("starved"))).hasSizeGreaterThan(ROUNDS / 3);
         check(lines);
     }
 
@@ -88,7 +91,8 @@ class StarvingTest {
                         StarvingProgram.class.getName(),
                         url(),
                         what,
-                        Long.toString(seed))
+                        Long.toString(seed),
+                        Integer.toString(ROUNDS))
                 .redirectError(errors.toFile())
                 .start();
         List<String> lines = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.revtree.behaviours;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
 import io.revtree.NoTreeException;
@@ -15,7 +16,6 @@ import io.revtree.VerifyProgress;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.TagRef;
-import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.HealthStatus;
 import io.revtree.sample.Note;
@@ -28,8 +28,6 @@ import io.revtree.store.KvStores;
 import io.revtree.store.tck.ForwardingStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -103,7 +101,7 @@ class VerificationTest extends TreeTestBase {
     @Test
     void missingObjectsAreFoundAndRestoredFromACopy() {
         ConfigRoot root = createTree();
-        String everything = deep(root);
+        List<Map.Entry<String, ByteString>> everything = deep(root);
         try (KvStore copy = KvStores.open("memory:")) {
             ConfigRoot.copy(store, copy);
             List<BlobId> ids = blobs().stream().sorted().toList();
@@ -151,7 +149,7 @@ class VerificationTest extends TreeTestBase {
 
     @Test
     void unreadableRefsAreRepaired() {
-        String everything = deep(createTree());
+        List<Map.Entry<String, ByteString>> everything = deep(createTree());
         try (KvStore copy = KvStores.open("memory:")) {
             ConfigRoot.copy(store, copy);
             for (String ref : List.of("meta", "heads/main", "tags/first")) {
@@ -435,14 +433,12 @@ class VerificationTest extends TreeTestBase {
         }
     }
 
-    private static String deep(ConfigRoot root) {
-        StringBuilder text = new StringBuilder();
-        root.log()
-                .forEach(commit -> text.append(commit)
-                        .append(Arrays.toString(root.at(commit.id().toString())
-                                .getDeep("/", Voltha.class)
-                                .toByteArray())));
-        Collection<Adapter> adapters = root.getDeep("/", Voltha.class).getAdaptersList();
-        return text.append(adapters).toString();
+    /** Returns each commit with the bytes of its whole tree. */
+    private static List<Map.Entry<String, ByteString>> deep(ConfigRoot root) {
+        return root.log()
+                .map(commit -> Map.entry(
+                        commit.toString(),
+                        root.at(commit.id().toString()).getDeep("/").toByteString()))
+                .toList();
     }
 }

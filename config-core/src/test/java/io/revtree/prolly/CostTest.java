@@ -2,6 +2,7 @@ package io.revtree.prolly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Rounds;
 import io.revtree.object.ObjectBatch;
 import io.revtree.schema.Key;
 import io.revtree.store.BlobId;
@@ -38,7 +39,7 @@ class CostTest {
         long objects = 0;
         double updateBytes = 0;
         double updateObjects = 0;
-        int seeds = 4;
+        int seeds = Rounds.of(4);
         for (int seed = 1; seed <= seeds; seed++) {
             try (TestMaps bench = new TestMaps()) {
                 Map<Key, TestValue> content = records(RECORDS, seed);
