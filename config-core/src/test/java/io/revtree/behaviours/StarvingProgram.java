@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -64,9 +65,12 @@ final class StarvingProgram {
         }
         root.branch("gone", "main").update("/adapters/1", TreeTestBase.adapter("1", "gone"));
         root.deleteBranch("gone", Duration.ZERO);
+        Random random = new Random(1);
+        byte[] noise = new byte[25_000]; // a text that compresses well would take thousands of commits
         while (true) {
             try {
-                add(50_000);
+                random.nextBytes(noise);
+                add(HexFormat.of().formatHex(noise));
             } catch (RuntimeException e) {
                 out.println("fault " + e);
                 break;
@@ -123,12 +127,14 @@ final class StarvingProgram {
     }
 
     private void add(int bytes) {
+        add("v".repeat(bytes));
+    }
+
+    private void add(String vendor) {
         String child = "a" + made++;
         try (ConfigTransaction transaction = root.begin()) {
-            Adapter adapter = Adapter.newBuilder()
-                    .setId(child)
-                    .setVendor("v".repeat(bytes))
-                    .build();
+            Adapter adapter =
+                    Adapter.newBuilder().setId(child).setVendor(vendor).build();
             transaction.add("/adapters", adapter);
             Commit commit = transaction.commit();
             out.println("added " + child + " " + commit.id());
