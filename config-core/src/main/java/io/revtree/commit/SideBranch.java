@@ -94,20 +94,27 @@ public final class SideBranch {
      * @throws CorruptObjectException if the branch is damaged
      */
     public Tree commit(UnaryOperator<Tree> change) {
-        return commit(change, () -> false);
+        return Objects.requireNonNull(commit(change, () -> false, true));
     }
 
     /**
-     * Commits as {@link #commit(UnaryOperator)} does.
+     * Commits as {@link #commit(UnaryOperator)} does, but returns null instead of creating the branch.
      *
      * @param dropsHistory asked after the change, whether all older states are to become garbage
      */
-    public Tree commit(UnaryOperator<Tree> change, BooleanSupplier dropsHistory) {
+    public @Nullable Tree commitIfExists(UnaryOperator<Tree> change, BooleanSupplier dropsHistory) {
+        return commit(change, dropsHistory, false);
+    }
+
+    private @Nullable Tree commit(UnaryOperator<Tree> change, BooleanSupplier dropsHistory, boolean creates) {
         checkFormat();
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] value = ref.read();
             if (value == null || !ref.isValid(value)) {
+                if (!creates) {
+                    return null;
+                }
                 create(value);
                 continue;
             }

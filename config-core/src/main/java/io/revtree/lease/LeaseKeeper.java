@@ -39,6 +39,7 @@ public final class LeaseKeeper {
     private volatile Tenure tenure = new Tenure(0, 0);
     private volatile long numberFloor;
     private volatile @Nullable String problem;
+    private volatile boolean standsBack;
     private volatile boolean stopping;
 
     /**
@@ -81,6 +82,12 @@ public final class LeaseKeeper {
         SystemCalls.unpark(thread);
     }
 
+    /** Releases the lease, and leaves it to others for some seconds. */
+    public void standBack() {
+        standsBack = true;
+        SystemCalls.unpark(thread);
+    }
+
     /** Returns why the last look at the lease failed; null if it did not. */
     public @Nullable String problem() {
         return problem;
@@ -97,6 +104,10 @@ public final class LeaseKeeper {
         String holder = holder();
         Registration hints = null;
         while (!stopping) {
+            if (standsBack) {
+                leaveToOthers();
+                continue;
+            }
             try {
                 keep(holder);
                 problem = null;
@@ -113,6 +124,17 @@ public final class LeaseKeeper {
             hints.close();
         }
         release();
+    }
+
+    private void leaveToOthers() {
+        tenure = new Tenure(0, 0);
+        changed.run();
+        release();
+        long began = SystemCalls.nanoTime();
+        while (!stopping && SystemCalls.nanoTime() - began < RENEWAL_NANOS) {
+            SystemCalls.parkNanos(this, POLL_NANOS);
+        }
+        standsBack = false;
     }
 
     private void keep(String holder) {

@@ -15,7 +15,7 @@ public final class Agenda {
      * A due target.
      *
      * @param hasFailed whether its last call failed
-     * @param nextTry the end of its backoff; null for none
+     * @param nextTry the end of its backoff; null for none, as after a change or a retry
      * @param openLease the number of the lease under which a call is open; 0 for none
      * @param openTimeout the time-out of that call
      */

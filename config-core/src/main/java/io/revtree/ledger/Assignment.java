@@ -15,7 +15,9 @@ import io.revtree.secrets.Revealer;
 import io.revtree.secrets.TreeSecrets;
 import io.revtree.tree.DetachedNode;
 import io.revtree.tree.ReadHooks;
+import io.revtree.tree.Tree;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,26 +34,26 @@ public final class Assignment {
      * The place of a call among the others.
      *
      * @param number the number for fencing; 0 for an observation
-     * @param attempt the number of the attempt; 0 for an observation
+     * @param count the number of calls for the present state, with this one; 0 for an observation
      * @param isCertain whether the device is known to have the applied state
      */
-    public record Turn(long number, int attempt, boolean isCertain) {}
+    public record Attempt(long number, int count, boolean isCertain) {}
 
     private final Ledger ledger;
     private final CommitState state;
     private final String path;
-    private final Turn turn;
+    private final Attempt attempt;
     private final ByteString digest;
     private final @Nullable ByteString applied;
     private final Map<String, ByteString> reads = new ConcurrentSkipListMap<>();
 
     private volatile ByteString content = ByteString.EMPTY;
 
-    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Turn turn) {
+    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Attempt attempt) {
         this.ledger = ledger;
         this.state = state;
         this.path = path;
-        this.turn = turn;
+        this.attempt = attempt;
         this.digest = state.digest(path);
         this.applied = last != null && last.hasApplied() ? last.getApplied().getState() : null;
     }
@@ -60,8 +62,8 @@ public final class Assignment {
         return path;
     }
 
-    public Turn turn() {
-        return turn;
+    public Attempt attempt() {
+        return attempt;
     }
 
     public CommitId commit() {
@@ -83,15 +85,16 @@ public final class Assignment {
         if (isRemoved()) {
             return null;
         }
-        ConfigPath at = ConfigPath.parse(path);
-        Message sealed = state.tree().read(at, -1);
+        Message sealed = state.tree().read(ConfigPath.parse(path), -1);
         if (sealed.getSerializedSize() > BYTES_MAX) {
             throw new LimitExceededException(
                     path, "a target has at most " + BYTES_MAX + " bytes; use a pattern for the nodes below it");
         }
         content = sealed.toByteString();
         ReadHooks revealer = revealer(revealed, Assignment::refuse);
-        return revealer == null ? sealed : state.tree().read(at, -1, revealer);
+        return revealer == null && programTree() == state.tree()
+                ? sealed
+                : programTree().read(programPath(), -1, revealer);
     }
 
     /** Returns the applied state, or null. A secret of a lost key stays sealed: otherwise no later state could be applied either. */
@@ -99,13 +102,31 @@ public final class Assignment {
         boolean hasKeys = ledger.repository().settings().keyring() != null;
         return applied == null
                 ? null
-                : new DetachedNode(state.tree(), ConfigPath.parse(path), applied)
+                : new DetachedNode(programTree(), programPath(), applied)
                         .read(revealer(revealed, hasKeys ? spoiled -> {} : Assignment::refuse));
     }
 
     /** Returns the tree at the commit, whose reads are not recorded by themselves. */
     public ConfigView view(@Nullable Consumer<ByteString> revealed) {
-        return ledger.views().of(state.commit(), state.tree(), revealer(revealed, Assignment::refuse));
+        return ledger.views().of(state.commit(), programTree(), revealer(revealed, Assignment::refuse));
+    }
+
+    /** Returns the path of the target as the program spells it, whose schema may be older or newer than the stored one. */
+    public ConfigPath programPath() {
+        ConfigPath stored = ConfigPath.parse(path);
+        Tree tree = programTree();
+        return tree == state.tree()
+                ? stored
+                : Objects.requireNonNullElse(
+                        Spelling.translate(
+                                stored,
+                                state.tree().context().rootType(),
+                                tree.context().rootType()),
+                        stored);
+    }
+
+    private Tree programTree() {
+        return state.tree().in(ledger.repository().context(state.commit().schema()));
     }
 
     private @Nullable ReadHooks revealer(@Nullable Consumer<ByteString> revealed, Consumer<Violation> spoiled) {
@@ -115,7 +136,7 @@ public final class Assignment {
                 ? null
                 : new Revealer(
                         secrets,
-                        state.tree().context().rootType(),
+                        programTree().context().rootType(),
                         repository.settings().keyring(),
                         spoiled,
                         revealed);
@@ -127,7 +148,8 @@ public final class Assignment {
 
     /** Records a read. The call must not succeed if this throws. */
     public void record(Read given) {
-        Read read = given.canonical(state.tree());
+        Read read = given.canonical(
+                programTree().context().rootType(), state.tree().context().rootType());
         if (reads.size() >= READS_MAX && !reads.containsKey(read.text())) {
             throw new LimitExceededException(
                     path, "a call makes at most " + READS_MAX + " different reads; list their container instead");

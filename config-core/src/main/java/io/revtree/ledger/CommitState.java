@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The tree of one commit, with the digests of targets and reads in it. Many targets share a read, so its digest is kept. Thread-safe. */
+/**
+ * The tree of one commit, with the digests of targets and reads in it. It has the names of the stored schema, so programs of all
+ * versions record the same. Many targets share a read, so its digest is kept. Thread-safe.
+ */
 final class CommitState {
 
     private static final int READS_KEPT_MAX = 10_000;

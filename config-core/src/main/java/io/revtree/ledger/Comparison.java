@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +57,12 @@ final class Comparison {
         return resealer;
     }
 
-    /** Moves the cursor to the head. */
-    void run() {
+    /**
+     * Moves the cursor to the head.
+     *
+     * @param known returns the state of a commit if it is in memory
+     */
+    void run(Function<BlobId, @Nullable CommitState> known) {
         CommitObject commit = head.commit();
         Cursor next = Cursor.newBuilder()
                 .setCommit(bytes(commit.id()))
@@ -66,7 +71,9 @@ final class Comparison {
                 .setBirth(head.birth())
                 .build();
         TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
-        pattern.check(head.tree());
+        if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
+            pattern.check(head.tree()); // without targets, it may name a field that its program has not stored yet
+        }
         if (next.equals(cursor)) {
             return;
         }
@@ -76,7 +83,7 @@ final class Comparison {
                             Records.path(row), row.toBuilder().setSince(0)));
         }
         boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
-        Set<String> affected = keepsSchema ? affected(pattern) : null;
+        Set<String> affected = keepsSchema ? affected(pattern, known) : null;
         if (affected == null) {
             compareAll(pattern, keepsSchema);
         } else {
@@ -86,21 +93,22 @@ final class Comparison {
     }
 
     /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */
-    private @Nullable Set<String> affected(TargetPattern pattern) {
+    private @Nullable Set<String> affected(TargetPattern pattern, Function<BlobId, @Nullable CommitState> known) {
         try {
-            CommitObject commit =
-                    repository.commits().find(BlobId.of(cursor.getCommit().toByteArray(), 0));
-            if (commit == null) {
-                return null;
+            BlobId id = BlobId.of(cursor.getCommit().toByteArray(), 0);
+            CommitState before = known.apply(id);
+            if (before == null || before.tree().context() != head.tree().context()) {
+                before = head.ancestor(repository, repository.commits().read(id));
             }
-            CommitState before = head.ancestor(repository, commit);
             Set<String> targets = new HashSet<>();
             pattern.differing(before.tree(), head.tree(), targets::add);
             Set<Read> reads = new HashSet<>();
             TreeDiff.between(before.tree(), head.tree(), ReadScope.ofRoot(records, reads::add));
-            reads.stream()
-                    .filter(read -> !before.digest(read).equals(head.digest(read)))
-                    .forEach(read -> records.readersOf(read).forEach(targets::add));
+            for (Read read : reads) {
+                if (!before.digest(read).equals(head.digest(read))) {
+                    records.readersOf(read).forEach(targets::add);
+                }
+            }
             return targets;
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return null;
@@ -129,6 +137,13 @@ final class Comparison {
             }
         });
         digests.forEach((path, digest) -> compare(path, digest, null));
+        if (!keepsSchema && !cursor.getSchema().isEmpty()) {
+            BlobId schema = BlobId.of(cursor.getSchema().toByteArray(), 0);
+            records.pending()
+                    .filter(row -> !row.getError().isEmpty())
+                    .forEach(row -> records.putPending(
+                            Records.path(row), row.toBuilder().setError(resealer.error(row.getError(), schema))));
+        }
     }
 
     /** A renamed field or enum value must not wipe a device. */

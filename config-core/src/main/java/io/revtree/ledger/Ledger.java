@@ -16,10 +16,14 @@ import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.SideRefs;
 import io.revtree.repository.Repository;
+import io.revtree.store.BlobId;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -34,6 +38,8 @@ public final class Ledger {
         ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
     }
 
+    private static final int STATES_KEPT = 3;
+
     private final Repository repository;
     private final Branches branches;
     private final Views views;
@@ -42,8 +48,15 @@ public final class Ledger {
     private final String branchName;
     private final SideBranch side;
 
-    /** Kept for its digests. */
-    private volatile @Nullable CommitState newest;
+    /** The states that were used last, which are those of the cursor and the head; kept for their digests. */
+    private final Map<BlobId, CommitState> recent = Collections.synchronizedMap(new LinkedHashMap<>(8, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<BlobId, CommitState> eldest) {
+            return size() > STATES_KEPT;
+        }
+    });
 
     Ledger(Repository repository, Branches branches, Views views, String name, String pattern, String branch) {
         this.repository = repository;
@@ -131,7 +144,7 @@ public final class Ledger {
     private void checkIsOwn(Records records) {
         Header.Builder header = records.header();
         if (!records.isRegistered()) {
-            throw new ReconcilerException(FaultKind.NOT_FOUND, "the reconciler " + name + " was forgotten");
+            throw forgotten();
         }
         if (!header.getPattern().equals(pattern) || !header.getBranch().equals(branchName)) {
             throw new ReconcilerException(
@@ -140,6 +153,10 @@ public final class Ledger {
                             + header.getBranch() + ", not " + pattern + " on " + branchName
                             + "; choose another name, or delete its records with revtree reconcile --forget " + name);
         }
+    }
+
+    private ReconcilerException forgotten() {
+        return new ReconcilerException(FaultKind.NOT_FOUND, "the reconciler " + name + " was forgotten");
     }
 
     /** Registers a callback for signs that the branch or the records have changed. It must be quick. */
@@ -182,7 +199,7 @@ public final class Ledger {
         repository.checkOpen();
         BranchHead fresh = refresh();
         AtomicBoolean hasSealed = new AtomicBoolean();
-        Tree committed = side.commit(
+        Tree committed = side.commitIfExists(
                 tree -> {
                     Records records = new Records(tree);
                     checkIsOwn(records);
@@ -195,6 +212,9 @@ public final class Ledger {
                     return records.toTree();
                 },
                 hasSealed::get);
+        if (committed == null) {
+            throw forgotten();
+        }
         return new Agenda(new Records(committed));
     }
 
@@ -219,15 +239,16 @@ public final class Ledger {
             state = stateOf(refresh());
         }
         Comparison comparison = new Comparison(repository, records, state);
-        comparison.run();
+        comparison.run(recent::get);
         return comparison;
     }
 
     private CommitState stateOf(BranchHead head) {
-        CommitState state = newest;
-        if (state == null || !state.commit().id().equals(head.commit().id()) || state.birth() != head.birth()) {
-            state = new CommitState(head.commit(), head.tree(), head.birth());
-            newest = state;
+        CommitState state = recent.get(head.commit().id());
+        if (state == null || state.birth() != head.birth()) {
+            state = new CommitState(
+                    head.commit(), repository.withStoredNames(head.commit(), head.tree()), head.birth());
+            recent.put(head.commit().id(), state);
         }
         return state;
     }

@@ -49,10 +49,10 @@ public final class LedgerEdit {
         return header.getLease();
     }
 
-    /** Pauses the reconciler if too many targets have failed, or are about to be removed. */
-    public void brake(long failuresMax, boolean allowsMassRemoval) {
+    /** Pauses the reconciler if too many targets have failed, or are about to be removed; returns whether calls may begin. */
+    public boolean passesBrakes(long failuresMax, boolean allowsMassRemoval) {
         if (header.getPause() != Header.Pause.NONE) {
-            return;
+            return false;
         }
         long targets = records.resultCount();
         if (!allowsMassRemoval && targets >= MASS_REMOVAL_TARGETS_MIN && 2 * header.getRemovals() > targets) {
@@ -60,12 +60,13 @@ public final class LedgerEdit {
         } else if (header.getFailures() >= failuresMax) {
             header.setPause(Header.Pause.FAILURES);
         }
+        return header.getPause() == Header.Pause.NONE;
     }
 
-    /** Records that a call begins; returns null if the target is not due any more, or the reconciler is paused. */
+    /** Records that a call begins; returns null if the target is not due any more. */
     public @Nullable Assignment begin(String path, Duration timeout) {
         Pending old = records.pending(path);
-        if (old == null || old.getWaits() || header.getPause() != Header.Pause.NONE) {
+        if (old == null || old.getWaits()) {
             return null;
         }
         long number = header.getCall() + 1;
@@ -84,7 +85,8 @@ public final class LedgerEdit {
                         .clearCountsAsRemoval());
         Result last = records.result(path);
         boolean isCertain = last != null && !old.getUncertain();
-        return new Assignment(ledger, head, path, last, new Assignment.Turn(number, old.getAttempts() + 1, isCertain));
+        return new Assignment(
+                ledger, head, path, last, new Assignment.Attempt(number, old.getAttempts() + 1, isCertain));
     }
 
     /** Records a success for the state that the call was given. The target stays due if the head has another one. */
@@ -133,7 +135,7 @@ public final class LedgerEdit {
         if (last != null && last.hasApplied()) {
             result.setApplied(last.getApplied());
         }
-        Pending.Builder pending = withError(old, error).clearOpen();
+        Pending.Builder pending = withError(old, call, error).clearOpen();
         if (old.getOpen().getAgain() || !head.isSameFor(call.path(), result)) {
             Comparison.dueAtOnce(pending);
         } else if (backoff == null) {
@@ -149,28 +151,26 @@ public final class LedgerEdit {
     public void overdue(Assignment call, String error) {
         Pending old = openFor(call);
         if (old != null) {
-            records.putPending(call.path(), withError(old, error));
+            records.putPending(call.path(), withError(old, call, error));
         }
     }
 
     /** Makes the target of a call due again whose result does not count: it may have overwritten what a later call applied. */
     public void abandoned(Assignment call) {
-        Pending own = openFor(call);
-        if (own != null) {
-            records.putPending(call.path(), own.toBuilder().clearOpen());
+        Pending.Builder pending = uncertain(call.path());
+        if (openFor(call) != null) {
+            pending.clearOpen();
         }
+        records.putPending(call.path(), pending.setSince(Math.min(pending.getSince(), firstAfter(call))));
         makeDue(call.path());
     }
 
     /** Returns assignments for observing the next applied or drifted targets after a path, which may be empty. */
     public List<Assignment> observations(String after, int limit, Predicate<String> isBusy) {
-        if (header.getPause() != Header.Pause.NONE) {
-            return List.of();
-        }
         return records.results("", after)
                 .filter(row -> isObservable(Records.path(row)) && !isBusy.test(Records.path(row)))
                 .limit(limit)
-                .map(row -> new Assignment(ledger, head, Records.path(row), row, new Assignment.Turn(0, 0, false)))
+                .map(row -> new Assignment(ledger, head, Records.path(row), row, new Assignment.Attempt(0, 0, false)))
                 .toList();
     }
 
@@ -179,7 +179,8 @@ public final class LedgerEdit {
      *
      * @param drift the difference; null for none
      */
-    public void observed(String path, @Nullable String drift, boolean repairs) {
+    public void observed(Assignment observation, @Nullable String drift, boolean repairs) {
+        String path = observation.path();
         if (!isObservable(path) || records.result(path) == null) {
             return;
         }
@@ -189,7 +190,7 @@ public final class LedgerEdit {
             makeDue(path);
         } else {
             records.putPending(
-                    path, uncertain(path).setWaits(true).setDrifted(true).setError(drift));
+                    path, uncertain(path).setWaits(true).setDrifted(true).setError(recordable(observation, drift)));
         }
     }
 
@@ -240,12 +241,19 @@ public final class LedgerEdit {
     /** Returns the target of a call; null if the call is recorded already, or a later one has begun. */
     private @Nullable Pending openFor(Assignment call) {
         Pending pending = records.pending(call.path());
-        return pending != null && pending.getOpen().getNumber() == call.turn().number() ? pending : null;
+        return pending != null
+                        && pending.getOpen().getNumber() == call.attempt().number()
+                ? pending
+                : null;
     }
 
-    private static Pending.Builder withError(Pending old, String error) {
+    private String recordable(Assignment call, String text) {
+        return comparison.resealer().error(text, call.state().commit().schema());
+    }
+
+    private Pending.Builder withError(Pending old, Assignment call, String error) {
         return old.toBuilder()
-                .setError(error)
+                .setError(recordable(call, error))
                 .setCountsAsFailure(old.getCountsAsFailure() || old.getError().isEmpty());
     }
 

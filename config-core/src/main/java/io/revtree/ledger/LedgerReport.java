@@ -20,7 +20,6 @@ import io.revtree.tree.DetachedNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The answers for operators from the records of one reconciler, after they were compared with a head in memory. Thread-safe. */
@@ -118,22 +117,9 @@ final class LedgerReport {
     }
 
     List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
-        String below = spelled(query.below());
-        String prefix = below.equals("/") ? below : below + "/";
         String after = Objects.requireNonNullElse(query.after(), "");
-        Stream<String> own = Stream.of(below).filter(path -> Records.compare(path, after) > 0);
-        Stream<String> pending =
-                records.pending(prefix, after).map(Records::path).limit(query.limit());
-        Stream<String> called = query.isPendingOnly()
-                ? Stream.empty()
-                : records.results(prefix, after).map(Records::path).limit(query.limit());
-        return Stream.concat(own, Stream.concat(pending, called))
-                .distinct()
-                .sorted(Records::compare)
-                .map(path -> recorded(path, hasInstance))
-                .filter(target -> target != null && !(query.isPendingOnly() && target.state() == State.APPLIED))
-                .map(Objects::requireNonNull)
-                .limit(query.limit())
+        return records.targetsAt(spelled(query.below()), after, query.isPendingOnly(), query.limit()).stream()
+                .map(path -> Objects.requireNonNull(recorded(path, hasInstance)))
                 .toList();
     }
 
@@ -182,9 +168,12 @@ final class LedgerReport {
 
     Unsent unsent(String given) {
         CommitState state = head();
-        String path = targetIn(name, records, state, given);
+        String path = spelled(given);
         Result last = records.result(path);
         if (records.pending(path) == null) {
+            if (last == null) {
+                throw notATarget(name, records, path);
+            }
             return new Unsent(List.of(), List.of());
         }
         Result result = Objects.requireNonNullElse(last, Result.getDefaultInstance());
@@ -204,16 +193,11 @@ final class LedgerReport {
                         .toList());
     }
 
-    /** Returns the path of a target in the tree's own spelling; throws if there is no such target. */
-    static String targetIn(String name, Records records, CommitState head, String given) {
-        String path = head.tree().spelled(ConfigPath.parse(given)).toString();
-        if (records.result(path) == null && records.pending(path) == null) {
-            throw new ReconcilerException(
-                    FaultKind.NOT_FOUND,
-                    path + " is not a target of the reconciler " + name + "; give an existing node of "
-                            + records.header().getPattern());
-        }
-        return path;
+    static ReconcilerException notATarget(String name, Records records, String path) {
+        return new ReconcilerException(
+                FaultKind.NOT_FOUND,
+                path + " is not a target of the reconciler " + name + "; give an existing node of "
+                        + records.header().getPattern());
     }
 
     private String spelled(String path) {

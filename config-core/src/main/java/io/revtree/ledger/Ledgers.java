@@ -2,6 +2,7 @@ package io.revtree.ledger;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.InvalidNameException;
@@ -103,8 +104,7 @@ public final class Ledgers implements Reconcilers {
             } catch (ReconcilerException e) {
                 // It is being registered or forgotten.
             } catch (CorruptObjectException e) {
-                String problem = "its records are damaged; repair the store, or run revtree reconcile --forget " + name
-                        + ": " + e.getMessage();
+                String problem = "its records or its targets are damaged; run revtree verify: " + e.getMessage();
                 all.add(new ReconcilerStatus(name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem));
             }
         }
@@ -141,9 +141,18 @@ public final class Ledgers implements Reconcilers {
     }
 
     @Override
-    public void retry(String name, String path) {
-        Agenda unused = toEdit(name)
-                .edit(false, edit -> edit.makeDue(LedgerReport.targetIn(name, edit.records(), edit.head(), path)));
+    public long retry(String name, String path) {
+        AtomicLong count = new AtomicLong();
+        Agenda unused = toEdit(name).edit(false, edit -> {
+            String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
+            List<String> targets = edit.records().targetsAt(place, "", false, Long.MAX_VALUE);
+            if (targets.isEmpty()) {
+                throw LedgerReport.notATarget(name, edit.records(), place);
+            }
+            targets.forEach(edit::makeDue);
+            count.set(targets.size());
+        });
+        return count.get();
     }
 
     @Override

@@ -6,11 +6,13 @@ import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.NotAContainerException;
 import io.revtree.object.Envelope;
+import io.revtree.schema.NodeType;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -64,14 +66,12 @@ public record Read(String text) {
         return new Read(path + AFTER_PATH + kind);
     }
 
-    /** Returns this read as it is recorded: in a tree's own spelling, and widened to a node above if it is too long for a key. */
-    Read canonical(Tree tree) {
-        ConfigPath path = path();
-        try {
-            path = tree.spelled(path);
-        } catch (NodeNotFoundException | InvalidPathException e) {
-            // A later schema may have this path.
-        }
+    /**
+     * Returns a read of a program as it is recorded: with the names of the stored schema, and widened to a node above if it is too
+     * long for a key. A path that the stored schema lacks stays as it is, since a later schema may have it.
+     */
+    Read canonical(NodeType program, NodeType stored) {
+        ConfigPath path = Objects.requireNonNullElse(Spelling.translate(path(), program, stored), path());
         Read read = of(path, kind());
         for (; read.text.length() > Records.CHARS_MAX; path = path.above()) {
             read = of(path, CONTENT + -1);
@@ -100,8 +100,7 @@ public record Read(String text) {
                 return hash(Stream.of(tree.contentId(path, depth) + " " + tree.exists(path)));
             }
             if (kind.startsWith(FIND)) {
-                return hash(tree.find(PathPattern.parse(kind.substring(FIND.length())), null)
-                        .map(node -> node.path() + " " + tree.contentId(ConfigPath.parse(node.path()), 0)));
+                return found(tree, PathPattern.parse(kind.substring(FIND.length())));
             }
             return switch (kind) {
                 case KEYS -> hash(tree.keys(path));
@@ -112,6 +111,16 @@ public record Read(String text) {
         } catch (NodeNotFoundException | InvalidPathException | NotAContainerException e) {
             return ABSENT;
         }
+    }
+
+    private ByteString found(Tree tree, PathPattern pattern) {
+        try {
+            tree.check(pattern);
+        } catch (NodeNotFoundException e) {
+            return of(path(), CONTENT + -1).digest(tree); // the program has other names than the stored schema
+        }
+        return hash(tree.find(pattern, null)
+                .map(node -> node.path() + " " + tree.contentId(ConfigPath.parse(node.path()), 0)));
     }
 
     private static ByteString hash(Stream<String> lines) {

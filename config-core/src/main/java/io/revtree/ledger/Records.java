@@ -12,6 +12,7 @@ import io.revtree.tree.Tree;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -118,7 +119,7 @@ final class Records {
     }
 
     /** Compares paths in the order of their records. */
-    static int compare(String one, String other) {
+    private static int compare(String one, String other) {
         return Table.key(key(one)).compareTo(Table.key(key(other)));
     }
 
@@ -179,12 +180,6 @@ final class Records {
         return pending.all();
     }
 
-    /** Returns pending targets as {@link #results(String, String)} returns results. */
-    Stream<Pending> pending(String prefix, String after) {
-        return pending.range(beginning(prefix), key(after))
-                .filter(row -> path(row).startsWith(prefix));
-    }
-
     /** Sets a target as pending, after its result was set; null for one that is applied or gone. */
     void putPending(String path, Pending.@Nullable Builder state) {
         String key = key(path);
@@ -209,6 +204,23 @@ final class Records {
         pending.changesSince(
                 earlier == null ? null : earlier.pending,
                 (old, row) -> changes.accept(path(row == null ? Objects.requireNonNull(old) : row), row));
+    }
+
+    /** Returns the paths of the first targets at or below a place that follow a path, which may be empty. */
+    List<String> targetsAt(String place, String after, boolean isPendingOnly, long limit) {
+        String prefix = place.equals("/") ? place : place + "/";
+        Stream<String> own = Stream.of(place)
+                .filter(path -> compare(path, after) > 0)
+                .filter(path -> pending(path) != null || (!isPendingOnly && result(path) != null));
+        Stream<String> due =
+                pending.range(beginning(prefix), key(after)).map(Records::path).filter(path -> path.startsWith(prefix));
+        Stream<String> called =
+                isPendingOnly ? Stream.empty() : results(prefix, after).map(Records::path);
+        return Stream.concat(own, Stream.concat(due.limit(limit), called.limit(limit)))
+                .distinct()
+                .sorted(Records::compare)
+                .limit(limit)
+                .toList();
     }
 
     // The index of readers

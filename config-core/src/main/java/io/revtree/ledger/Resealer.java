@@ -11,8 +11,10 @@ import io.revtree.ledger.Timeline.Resealing;
 import io.revtree.repository.Repository;
 import io.revtree.secrets.CopySealer;
 import io.revtree.secrets.TreeSecrets;
+import io.revtree.store.BlobId;
 import io.revtree.tree.DetachedNode;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Carries results across a rekeying or the marking of a secret. Such a commit changes sealed texts and no value, so it makes no target
@@ -73,7 +75,23 @@ final class Resealer {
         return Objects.requireNonNull(sealed).toByteString();
     }
 
-    /** Returns whether a copy was replaced, so that the history of the side branch has texts that should go. */
+    /** Returns an error of a call under a schema as it may be recorded. It can quote a value that has become a secret since. */
+    String error(String text, BlobId schema) {
+        BlobId now = timeline.head().commit().schema();
+        Set<String> secrets = repository.schemas().read(now).secretFields();
+        try {
+            if (secrets.isEmpty()
+                    || repository.schemas().read(schema).secretFields().containsAll(secrets)) {
+                return text;
+            }
+        } catch (CorruptObjectException e) {
+            // The older schema was collected.
+        }
+        hasSealed = true;
+        return "the text was removed, because secrets have been marked since; retry the target to see a new one";
+    }
+
+    /** Returns whether a copy or an error was replaced, so that the history of the side branch has texts that should go. */
     boolean hasSealed() {
         return hasSealed;
     }

@@ -3,7 +3,9 @@ package io.revtree.refs;
 import io.revtree.CorruptObjectException;
 import io.revtree.store.KvStore;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -58,34 +60,51 @@ public final class RefListing {
         return !Objects.equals(cuts(refs.get(HistoryCutsRef.REF)), cuts(now.get(HistoryCutsRef.REF)))
                 || !keeping(new RefListing(now))
                         .entrySet()
-                        .containsAll(keeping(this).entrySet());
+                        .containsAll(keeping(this).entrySet())
+                || refs.keySet().stream().anyMatch(ref -> isCollectedSideBranch(store, ref, now));
+    }
+
+    /**
+     * A busy side branch begins again all the time, which must not excuse every damage. So that only counts if its listed commit is
+     * gone, or a collection has raised its epoch since. The readers of a derived one cope with changes themselves.
+     */
+    private boolean isCollectedSideBranch(KvStore store, String ref, Map<String, byte[]> now) {
+        if (!SideRefs.isSideHead(ref) || SideRefs.isDerived(ref)) {
+            return false;
+        }
+        byte[] listed = Objects.requireNonNull(refs.get(ref));
+        byte[] present = now.get(ref);
+        try {
+            HeadRef old = HeadRef.parse(ref, listed);
+            HeadRef head = present == null ? null : HeadRef.parse(ref, present);
+            return head == null
+                    || (head.birth() != old.birth()
+                            && (head.epoch() != old.epoch()
+                                    || store.readBlobs(List.of(old.commit())).isEmpty()));
+        } catch (CorruptObjectException e) {
+            return !Arrays.equals(listed, present);
+        }
     }
 
     /** Returns the identities of the refs that keep commits. */
     private static Map<String, Object> keeping(RefListing listing) {
-        Map<String, Object> identities = listing.identitiesWithSideHeads();
-        SideRefs.DERIVED.forEach(identities::remove); // their readers cope with changes themselves
+        Map<String, Object> identities = listing.identities();
         identities.remove(CollectionEpochs.REF);
         identities.remove(HistoryCutsRef.REF);
         return identities;
     }
 
     /**
-     * Returns the identity of each ref, whatever commit a branch is at. Side branches, leases and queues of writers are left
-     * out: they change all the time, and no other ref depends on them.
+     * Returns the identity of each ref, whatever commit a branch is at. Side branches, leases and queues of writers are left out: they
+     * change all the time, and no other ref depends on them.
      */
     Map<String, Object> identities() {
-        Map<String, Object> identities = identitiesWithSideHeads();
-        identities.keySet().removeIf(SideRefs::isSideHead);
-        return identities;
-    }
-
-    private Map<String, Object> identitiesWithSideHeads() {
         Map<String, Object> identities = new HashMap<>();
-        refs.forEach((ref, value) -> identities.put(ref, identity(ref, value)));
-        identities
-                .keySet()
-                .removeIf(ref -> ref.startsWith(SideRefs.LEASES) || WriterQueueRef.isQueue(ref, refs.get(ref)));
+        refs.forEach((ref, value) -> {
+            if (!SideRefs.isSideHead(ref) && !ref.startsWith(SideRefs.LEASES) && !WriterQueueRef.isQueue(ref, value)) {
+                identities.put(ref, identity(ref, value));
+            }
+        });
         return identities;
     }
 

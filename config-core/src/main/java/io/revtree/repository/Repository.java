@@ -320,6 +320,11 @@ public final class Repository {
         return reading(commit, () -> Tree.load(descendant.context(), commit.root(), commit.schema()));
     }
 
+    /** Returns a stored tree with types that have all of its commit's schema, under the names that all processes see. */
+    public Tree withStoredNames(CommitObject commit, Tree tree) {
+        return tree.in(contexts.forRules(commit.schema()));
+    }
+
     /** Returns the context for the trees of commits that link a schema. */
     public TreeContext context(BlobId schema) {
         return contexts.of(schema);

@@ -156,6 +156,11 @@ public final class TreeCopier {
             BlobId object = HistoryCutsRef.object(shallow);
             cuts = new HistoryCutsRef(from, new ObjectReader(from, 0)).of(shallow);
             // These come first, because their states soon become garbage in the source.
+            for (Map.Entry<String, HeadRef> side : refs.sideHeads().entrySet()) {
+                if (!side.getValue().isPending()) {
+                    copy(side.getValue().commit());
+                }
+            }
             for (String ref : SideRefs.DERIVED) {
                 HeadRef head = copyDerived(ref, refs.value(ref));
                 if (head != null) {
@@ -163,7 +168,7 @@ public final class TreeCopier {
                 }
             }
             Set<BlobId> roots = new LinkedHashSet<>(refs.tagged());
-            heads.values().forEach(head -> roots.add(head.commit()));
+            refs.heads().values().forEach(head -> roots.add(head.commit()));
             if (refs.heads().isEmpty()) {
                 roots.add(source.firstCommit());
             }

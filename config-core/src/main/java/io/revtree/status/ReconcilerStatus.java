@@ -39,10 +39,10 @@ public record ReconcilerStatus(
     /**
      * Returns the number of targets that have the newest state.
      *
-     * @return the targets that are not due and have not drifted
+     * @return the targets that are not due and have not drifted; 0 if there is a problem, since none is known to have it
      */
     public long applied() {
-        return targets - due - drifted;
+        return problem == null ? targets - due - drifted : 0;
     }
 
     /**

@@ -93,13 +93,14 @@ public interface Reconcilers {
     }
 
     /**
-     * Makes one target due at once, also one that is applied or has failed permanently.
+     * Makes the targets at or below a path due at once, also those that are applied or have failed permanently.
      *
      * @param name the name of the reconciler
-     * @param path the path of a target
-     * @throws ReconcilerException if the node is not a target
+     * @param path the path of a target, or of a node or a container above targets
+     * @return the number of these targets
+     * @throws ReconcilerException if there is no such target
      */
-    void retry(String name, String path);
+    long retry(String name, String path);
 
     /**
      * Makes all targets that have failed or drifted due at once.

@@ -62,7 +62,7 @@ final class AssignedTarget<M extends Message> implements Target<M> {
 
     @Override
     public String path() {
-        return assignment.path();
+        return assignment.programPath().toString();
     }
 
     @Override
@@ -85,7 +85,7 @@ final class AssignedTarget<M extends Message> implements Target<M> {
 
     @Override
     public boolean isCertain() {
-        return assignment.turn().isCertain();
+        return assignment.attempt().isCertain();
     }
 
     @Override
@@ -100,12 +100,12 @@ final class AssignedTarget<M extends Message> implements Target<M> {
 
     @Override
     public int attempt() {
-        return assignment.turn().attempt();
+        return assignment.attempt().count();
     }
 
     @Override
     public long number() {
-        return assignment.turn().number();
+        return assignment.attempt().number();
     }
 
     /** Returns the path, and no secret. */

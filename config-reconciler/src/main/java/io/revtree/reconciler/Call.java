@@ -29,7 +29,8 @@ final class Call {
         RUNNING,
         OVERDUE,
         ABANDONED,
-        ENDED
+        ENDED,
+        COLLECTED
     }
 
     private final String reconciler;
@@ -84,9 +85,23 @@ final class Call {
         return isFresh;
     }
 
-    /** Returns whether the call counts against the concurrency. One that ignores its interrupt must not hold up others. */
-    boolean takesSlot() {
+    /** Returns whether the call has neither ended nor been interrupted. */
+    boolean isRunning() {
         return phase.get() == Phase.RUNNING;
+    }
+
+    /**
+     * Returns whether the call counts against the concurrency. One that ignores its interrupt must not hold up others. One that has
+     * ended counts until a round has its outcome, so that the brakes see a failure before the next call begins.
+     */
+    boolean takesSlot() {
+        Phase now = phase.get();
+        return now == Phase.RUNNING || now == Phase.ENDED;
+    }
+
+    /** Notes that a round has the last outcome. */
+    void collected() {
+        phase.set(Phase.COLLECTED);
     }
 
     /** Interrupts the call if its time or its lease is over; returns the time until that can next be the case. */
@@ -98,7 +113,7 @@ final class Call {
             String error = timeOut() + ", and has not ended yet";
             outcomes.accept(new Outcome(this, false, edit -> edit.overdue(assignment, error)));
         }
-        return takesSlot() ? Math.min(left, lease.nanosLeft()) : Long.MAX_VALUE;
+        return isRunning() ? Math.min(left, lease.nanosLeft()) : Long.MAX_VALUE;
     }
 
     /** Interrupts the call through no fault of its device. */
@@ -130,7 +145,7 @@ final class Call {
     private <M extends Message> @Nullable String invoke(Settings<M> typed) throws Exception {
         AssignedTarget<M> target =
                 new AssignedTarget<>(assignment, typed.type(), typed.isSealed() ? null : errors::hide);
-        if (lease.tenure() != tenure || !takesSlot()) {
+        if (lease.tenure() != tenure || !isRunning()) {
             abandon(); // a renewal that is under way may prolong the tenure, and this must not count as a success then
             return null;
         }
@@ -173,7 +188,7 @@ final class Call {
         if (text != null) {
             LOG.warn("Reconciler {}: {} has drifted: {}", reconciler, path(), oneLine(text));
         }
-        return edit -> edit.observed(path(), text, observing.response() == Reconciler.OnDrift.REPAIR);
+        return edit -> edit.observed(assignment, text, observing.response() == Reconciler.OnDrift.REPAIR);
     }
 
     private Consumer<LedgerEdit> failed(String error, @Nullable Throwable fault) {
@@ -181,7 +196,7 @@ final class Call {
             LOG.warn("Reconciler {}: {} cannot be observed: {}", reconciler, path(), oneLine(error));
             return edit -> {};
         }
-        int attempt = assignment.turn().attempt();
+        int attempt = assignment.attempt().count();
         LOG.warn("Reconciler {}: attempt {} for {} failed: {}", reconciler, attempt, path(), oneLine(error));
         if (fault != null && LOG.isDebugEnabled()) {
             // The exception itself may quote a secret.
@@ -205,6 +220,6 @@ final class Call {
     }
 
     private boolean isObservation() {
-        return assignment.turn().number() == 0;
+        return assignment.attempt().number() == 0;
     }
 }

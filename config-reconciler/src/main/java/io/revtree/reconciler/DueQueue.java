@@ -70,30 +70,41 @@ final class DueQueue {
         if (old != null) {
             delayed.remove(old);
         }
-        // An open call of this tenure is running, or was never started because the answer of the store was lost.
-        boolean isOpenElsewhere = entry != null && entry.openLease() != 0 && entry.openLease() != tenure;
-        if (entry != null && !entry.hasFailed() && !isOpenElsewhere) {
-            fresh.add(path);
+        // A target whose call has begun loses its place, so that one which keeps changing does not starve the others.
+        if (entry == null || entry.hasFailed() || entry.openLease() != 0) {
+            fresh.remove(path);
+        }
+        if (entry == null) {
             return;
         }
-        fresh.remove(path);
-        if (entry != null) {
-            long ready = isOpenElsewhere ? entry.openTimeout().toNanos() : elapsed() + backoffLeft(entry.nextTry());
-            Delayed next = new Delayed(ready, path);
-            delayed.add(next);
-            delayedByPath.put(path, next);
+        Instant nextTry = entry.nextTry();
+        // An open call of this tenure is running, or was never started because the answer of the store was lost.
+        if (entry.openLease() != 0 && entry.openLease() != tenure) {
+            delay(path, entry.openTimeout().toNanos());
+        } else if (!entry.hasFailed()) {
+            fresh.add(path);
+        } else if (nextTry == null) {
+            delay(path, -elapsed()); // a mended or retried target goes before those that only wait for their next try
+        } else {
+            delay(path, elapsed() + backoffLeft(nextTry));
         }
     }
 
+    private void delay(String path, long readyNanos) {
+        Delayed next = new Delayed(readyNanos, path);
+        delayed.add(next);
+        delayedByPath.put(path, next);
+    }
+
     /** The time may be that of another machine's clock. */
-    private long backoffLeft(@Nullable Instant nextTry) {
-        Duration left = nextTry == null ? Duration.ZERO : Duration.between(clock.instant(), nextTry);
+    private long backoffLeft(Instant nextTry) {
+        Duration left = Duration.between(clock.instant(), nextTry);
         return left.isNegative() ? 0 : (left.compareTo(backoffMax) > 0 ? backoffMax : left).toNanos();
     }
 
     /** Returns the first targets that have not failed. */
     List<String> fresh(int limit, Predicate<String> isBusy) {
-        return fresh.stream().filter(isBusy.negate()).limit(Math.max(0, limit)).toList();
+        return fresh.stream().filter(isBusy.negate()).limit(limit).toList();
     }
 
     /** Returns the first targets whose delay is over. */
@@ -103,7 +114,7 @@ final class DueQueue {
                 .takeWhile(each -> each.readyNanos <= now)
                 .map(Delayed::path)
                 .filter(isBusy.negate())
-                .limit(Math.max(0, limit))
+                .limit(limit)
                 .toList();
     }
 

@@ -48,6 +48,7 @@ final class Engine {
 
     private static final long AFTER_FAULT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long AFTER_FAULT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    private static final long FAILING_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
     private static final long AFTER_INTERRUPT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long COLLECTED_PER_SECOND_MAX = 50_000;
 
@@ -72,6 +73,8 @@ final class Engine {
     private @Nullable DueQueue queue;
     private @Nullable Registration hints;
     private @Nullable String pause;
+    private long turn;
+    private long failingSinceNanos;
     private long cursorSavedNanos = SystemCalls.nanoTime();
 
     Engine(ConfigRoot root, Ledger ledger, Settings<?> settings) {
@@ -136,18 +139,17 @@ final class Engine {
             isSignalled = false;
             try {
                 round();
-                report(null);
                 afterFault = AFTER_FAULT_NANOS_MIN;
                 if (isLast && calls.isEmpty()) {
                     break;
                 }
                 await(LINGER_NANOS, calls::haveAllEnded);
                 await(nanosToNextRound(), () -> isSignalled);
-            } catch (RuntimeException | OutOfMemoryError e) {
+            } catch (Throwable e) { // the lease is renewed whatever happens here, so this thread must not end
                 if (isLast && calls.isEmpty()) {
                     break;
                 }
-                report(e);
+                failed(e);
                 Retries.rest(afterFault);
                 afterFault = Math.min(2 * afterFault, AFTER_FAULT_NANOS_MAX);
             }
@@ -170,27 +172,28 @@ final class Engine {
     private void round() {
         for (Outcome outcome = arrived.poll(); outcome != null; outcome = arrived.poll()) {
             unrecorded.add(outcome);
+            if (outcome.isEnd()) {
+                outcome.call().collected();
+            }
         }
         long tenure = lease.tenure();
         if (queue != null && queue.tenure() != tenure) {
             queue = null;
         }
-        if (tenure == 0 && unrecorded.isEmpty()) {
+        if (tenure == 0 && unrecorded.isEmpty() && problem == null) {
             return;
         }
         listen();
 
-        Round round = new Round(tenure);
+        Round round = new Round(tenure, select());
         boolean savesCursor = isStopping || SystemCalls.nanoTime() - cursorSavedNanos >= CURSOR_NANOS;
         Agenda agenda;
         try {
             agenda = ledger.edit(savesCursor, round::edit);
         } catch (ReconcilerException e) {
-            if (FaultKind.of(e) == FaultKind.NOT_FOUND) {
-                forgetOutcomes();
-                if (tenure != 0 && !isStopping) {
-                    ledger.register();
-                }
+            forgetOutcomes(); // the records are gone, or are of no use to this instance any more
+            if (FaultKind.of(e) == FaultKind.NOT_FOUND && tenure != 0 && !isStopping) {
+                ledger.register();
             }
             throw e;
         }
@@ -198,6 +201,18 @@ final class Engine {
         forgetOutcomes();
         round.start();
         follow(agenda, tenure, round.recordedLease);
+        succeeded();
+    }
+
+    private Selection select() {
+        OpenCalls.Slots slots = calls.slots();
+        if (queue == null || queue.isPaused() || isStopping) {
+            return Selection.NONE;
+        }
+        OpenCalls.Slots allowed = new OpenCalls.Slots(Math.min(slots.free(), rate.available()), slots.slow());
+        Selection selected = Selection.of(queue, allowed, sweep != null && sweep.nanosToNext() <= 0, calls::has, turn);
+        turn += selected.isEmpty() ? 0 : 1;
+        return selected;
     }
 
     private void forgetOutcomes() {
@@ -250,14 +265,27 @@ final class Engine {
         return Math.min(poll, Math.max(work, rate.nanosToNext()));
     }
 
-    private void report(@Nullable Throwable fault) {
-        if (fault != null && problem == null && !ledger.isClosed()) {
+    /** Notes a failed round. The fault may be this instance's own, so it lets another one try after a while. */
+    private void failed(Throwable fault) {
+        long now = SystemCalls.nanoTime();
+        if (problem == null && !ledger.isClosed()) {
             LOG.warn("Reconciler {} cannot work, and keeps trying: {}", ledger.name(), fault.toString());
             LOG.debug("Reconciler {} cannot work", ledger.name(), fault);
-        } else if (fault == null && problem != null) {
-            LOG.info("Reconciler {} works again", ledger.name());
         }
-        problem = fault == null ? null : Objects.requireNonNullElse(fault.getMessage(), fault.toString());
+        if (problem == null || lease.tenure() == 0) {
+            failingSinceNanos = now;
+        } else if (now - failingSinceNanos >= FAILING_NANOS_MAX) {
+            failingSinceNanos = now;
+            lease.standBack();
+        }
+        problem = Objects.requireNonNullElse(fault.getMessage(), fault.toString());
+    }
+
+    private void succeeded() {
+        if (problem != null) {
+            LOG.info("Reconciler {} works again", ledger.name());
+            problem = null;
+        }
     }
 
     private void collectGarbage() {
@@ -277,50 +305,33 @@ final class Engine {
     private final class Round {
 
         private final long tenure;
-        private final List<String> retries;
-        private final List<String> fresh;
-        private final int observationsMax;
+        private final Selection selected;
 
         private long recordedLease;
-        private List<Assignment> begunRetries = List.of();
-        private List<Assignment> begunFresh = List.of();
+        private boolean begins;
+        private List<Assignment> retries = List.of();
+        private List<Assignment> fresh = List.of();
         private List<Assignment> observations = List.of();
         private boolean collects;
 
-        /** Picks the calls. Retries come first, but never take the only slot from a fresh target. */
-        Round(long tenure) {
+        Round(long tenure, Selection selected) {
             this.tenure = tenure;
-            OpenCalls.Slots slots = calls.slots();
-            int free = Math.min(slots.free(), rate.available());
-            if (queue == null || queue.isPaused() || isStopping || free <= 0) {
-                retries = List.of();
-                fresh = List.of();
-                observationsMax = 0;
-                return;
-            }
-            List<String> first = queue.fresh(free, calls::has);
-            int reserved = slots.free() == 1 && settings.concurrency() > 1 ? 0 : Math.min(1, first.size());
-            retries = queue.retries(Math.min(slots.slow(), free - reserved), calls::has);
-            fresh = first.subList(0, Math.min(first.size(), free - retries.size()));
-            observationsMax = sweep == null || sweep.nanosToNext() > 0
-                    ? 0
-                    : Math.max(0, Math.min(slots.slow(), free - fresh.size()) - retries.size());
+            this.selected = selected;
         }
 
         void edit(LedgerEdit edit) {
             unrecorded.forEach(outcome -> outcome.edit().accept(edit));
             recordedLease = edit.claim(tenure);
-            boolean works = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
-            if (works) {
-                edit.brake(settings.brakes().failuresMax(), settings.brakes().allowsMassRemoval());
-            }
-            begunRetries = works ? begin(edit, retries) : List.of();
-            begunFresh = works ? begin(edit, fresh) : List.of();
-            observations = works && sweep != null && observationsMax > 0
-                    ? edit.observations(sweep.position(), observationsMax, calls::has)
+            boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
+            Settings.Brakes brakes = settings.brakes();
+            begins = holds && edit.passesBrakes(brakes.failuresMax(), brakes.allowsMassRemoval());
+            retries = begins ? begin(edit, selected.retries()) : List.of();
+            fresh = begins ? begin(edit, selected.fresh()) : List.of();
+            observations = begins && sweep != null && selected.observations() > 0
+                    ? edit.observations(sweep.position(), selected.observations(), calls::has)
                     : List.of();
             collects =
-                    works && settings.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
+                    holds && settings.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
         }
 
         private List<Assignment> begin(LedgerEdit edit, List<String> paths) {
@@ -336,11 +347,11 @@ final class Engine {
 
         /** Starts what the committed transaction has begun. */
         void start() {
-            start(begunRetries, false);
-            start(begunFresh, true);
+            start(retries, false);
+            start(fresh, true);
             start(observations, false);
-            if (sweep != null) {
-                sweep.passed(observations, observationsMax);
+            if (begins && sweep != null) {
+                sweep.passed(observations, selected.observations());
             }
             if (collects) {
                 Thread collecting = SystemCalls.daemon(Engine.this::collectGarbage, "revtree-collector");

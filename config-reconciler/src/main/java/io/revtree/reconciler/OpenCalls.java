@@ -52,7 +52,7 @@ final class OpenCalls {
     }
 
     boolean haveAllEnded() {
-        return calls.values().stream().noneMatch(Call::takesSlot);
+        return calls.values().stream().noneMatch(Call::isRunning);
     }
 
     /** Returns the free slots. Targets that have failed before are likely to hang, so they get at most half of all. */

@@ -18,8 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -240,5 +243,36 @@ class DueTargetsTest extends Campuses {
         assertThatThrownBy(() -> Objects.requireNonNull(view.get()).get("/"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("has ended");
+    }
+
+    @Test
+    void aTargetThatKeepsChangingStarvesNoOther() {
+        ConfigRoot root = create(6);
+        AtomicInteger mtu = new AtomicInteger();
+        Set<String> called = ConcurrentHashMap.newKeySet();
+        start(push(root).concurrency(1), target -> {
+            target.view().get("/profiles/office");
+            called.add(name(target));
+            if (called.size() < 6 && mtu.incrementAndGet() < 30) {
+                root.put("/profiles/office", profile("office", mtu.get()));
+            }
+        });
+        arrived(root);
+
+        assertThat(mtu).hasValue(5);
+    }
+
+    @Test
+    void aRetryOfANodeAboveTargetsCallsThemAll() {
+        ConfigRoot root = create(2);
+        root.add(
+                "/sites",
+                Site.newBuilder().setName("a2").addSwitches(device("t", 1)).build());
+        start(root);
+        arrived(root);
+
+        assertThat(root.reconcilers().retry("push", "/sites/a")).isEqualTo(2);
+        assertThat(arrived(root)).containsExactly("s0", "s1");
+        assertThat(root.reconcilers().retry("push", "/")).isEqualTo(3);
     }
 }

@@ -197,4 +197,29 @@ class FailuresTest extends Campuses {
         assertThat(awaitState(root, "s0", State.RETRYING).error()).contains("at most 10000 different reads");
         assertThat(isDown).isFalse();
     }
+
+    @Test
+    void aMendedTargetGoesBeforeThoseThatOnlyWaitForTheirNextTry() throws Exception {
+        ConfigRoot root = create(6);
+        Semaphore timeOuts = new Semaphore(6);
+        start(push(root).concurrency(1).backoff(INSTANT, INSTANT), target -> {
+            if (target.wanted().getVlan() == 1) {
+                timeOuts.acquire();
+                throw new IOException("down");
+            }
+        });
+        await(() -> timeOuts.hasQueuedThreads() && timeOuts.availablePermits() == 0);
+        // The target that failed last would be tried last.
+        String mended = "";
+        for (int i = 0; i < 6; i++) {
+            mended = nextCall();
+        }
+        nextCall();
+
+        setVlan(root, mended, 2);
+        timeOuts.release(2);
+
+        awaitState(root, mended, State.APPLIED);
+        timeOuts.release(1_000_000);
+    }
 }

@@ -246,4 +246,19 @@ class SecretsTest extends Campuses {
 
         assertThat(arrived(after)).containsExactly("s0");
     }
+
+    @Test
+    void markingAFieldRemovesErrorsThatMayQuoteIt() {
+        createWith(Schema.of(Campus.getDefaultInstance()));
+        ConfigRoot root = keyHolder();
+        start(push(root), target -> {
+            throw new PermanentFailure("bad password " + target.wanted().getPassword());
+        });
+        assertThat(awaitState(root, "s0", State.FAILED).error()).contains("hunter2");
+
+        upgrade();
+
+        assertThat(status(root, "s0").error()).contains("secrets have been marked");
+        assertThat(stored(root)).doesNotContain("hunter2");
+    }
 }

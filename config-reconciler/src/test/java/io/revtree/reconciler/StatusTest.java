@@ -155,8 +155,8 @@ class StatusTest extends Campuses {
                 .hasMessage("there is no reconciler 'puhs'; there are push")
                 .extracting(FaultKind::of)
                 .isEqualTo(FaultKind.NOT_FOUND);
-        assertThatThrownBy(() -> root.reconcilers().retry("push", "/sites/a"))
-                .hasMessageContaining("/sites/a is not a target");
+        assertThatThrownBy(() -> root.reconcilers().retry("push", "/profiles"))
+                .hasMessageContaining("/profiles is not a target");
         assertThat(root.reconcilers().target("push", path("none"))).isNull();
     }
 }

@@ -92,8 +92,9 @@ record RemoteReconcilers(Connection connection, Answers answers) implements Reco
     }
 
     @Override
-    public void retry(String name, String path) {
-        send(request("POST", name, "/retry").with("path", path));
+    public long retry(String name, String path) {
+        return connection.json(
+                request("POST", name, "/retry").with("path", path), answer -> Answers.number(answer, "retried"));
     }
 
     @Override

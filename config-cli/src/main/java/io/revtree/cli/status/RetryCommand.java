@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "retry",
         description = {
             "Make targets of a reconciler due at once.",
-            "A PATH is called again even if it is applied. The command does not wait for the calls; status shows them."
+            "The targets at or below PATH are called again even if they are applied. The command does not wait for the calls; status shows them."
         },
         footer = {"", "Examples:", "  revtree retry push /devices/olt-01", "  revtree retry push --all"})
 public final class RetryCommand extends ReconcilerCommand {
@@ -23,7 +23,7 @@ public final class RetryCommand extends ReconcilerCommand {
     @Parameters(index = "0", paramLabel = "RECONCILER", description = "The name of the reconciler.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "The target.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "The target, or a node above targets.")
     private @Nullable String path;
 
     @Option(names = "--all", description = "Retry all targets that have failed or drifted.")
@@ -37,10 +37,7 @@ public final class RetryCommand extends ReconcilerCommand {
         try (TreeConnection tree = openToWrite()) {
             Reconcilers reconcilers = tree.service().reconcilers();
             ReconcilerStatus status = named(reconcilers, name);
-            if (path != null) {
-                reconcilers.retry(name, path);
-            }
-            long count = isAll ? reconcilers.retryAll(name) : 1;
+            long count = path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path);
             if (count == 0) {
                 note("no target has failed or drifted");
                 return;

@@ -101,11 +101,8 @@ final class ReconcilerCalls {
             throw RequestException.malformed("set either the field path or all");
         }
         Reconcilers reconcilers = exchange.tree().reconcilers();
-        if (!request.getAll()) {
-            reconcilers.retry(name, request.getPath());
-        }
         return RetryTargetsResponse.newBuilder()
-                .setRetried(request.getAll() ? reconcilers.retryAll(name) : 1)
+                .setRetried(request.getAll() ? reconcilers.retryAll(name) : reconcilers.retry(name, request.getPath()))
                 .build();
     }
 

@@ -131,10 +131,8 @@ final class ReconcilersResource {
         if (isAll == (path != null)) {
             throw HttpFault.badRequest("give either the parameter path or all");
         }
-        if (path != null) {
-            call.tree().reconcilers().retry(name, path);
-        }
-        long retried = isAll ? call.tree().reconcilers().retryAll(name) : 1;
+        Reconcilers reconcilers = call.tree().reconcilers();
+        long retried = path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path);
         return Reply.object(out -> out.name("retried").value(retried));
     }
 

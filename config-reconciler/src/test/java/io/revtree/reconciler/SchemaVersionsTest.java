@@ -1,0 +1,90 @@
+package io.revtree.reconciler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import io.revtree.ConfigRoot;
+import io.revtree.Schema;
+import io.revtree.campus.Campus;
+import io.revtree.campus.Switch;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Programs whose schema is older or newer than the stored one. */
+class SchemaVersionsTest extends Campuses {
+
+    private static final int PROFILES = 2;
+    private static final int SITES = 1;
+
+    private static Message changed(int field, Consumer<FieldDescriptorProto.Builder> change, boolean removes)
+            throws DescriptorValidationException {
+        FileDescriptor file = Campus.getDescriptor().getFile();
+        FileDescriptorProto.Builder proto = file.toProto().toBuilder();
+        change.accept(proto.getMessageTypeBuilder(0).getFieldBuilder(field));
+        if (removes) {
+            proto.getMessageTypeBuilder(0).removeField(field);
+        }
+        FileDescriptor[] imports = file.getDependencies().toArray(FileDescriptor[]::new);
+        return DynamicMessage.getDefaultInstance(
+                FileDescriptor.buildFrom(proto.build(), imports).findMessageTypeByName("Campus"));
+    }
+
+    private void rename(int field, String name) throws DescriptorValidationException {
+        Message renamed = changed(field, old -> old.setName(name).clearJsonName(), false);
+        try (ConfigRoot newer = ConfigRoot.builder(store, Schema.of(renamed)).load()) {
+            newer.upgradeSchema("rename");
+        }
+    }
+
+    @Test
+    void theReadsOfAnOlderProgramFollowARenamedContainer() throws Exception {
+        ConfigRoot older = create(1);
+        Driver<Switch> reading = target -> target.view().get("/profiles/office");
+        Reconciler push = start(push(older), reading);
+        arrived(older);
+        rename(PROFILES, "templates");
+        arrived(older);
+        push.close();
+        ConfigRoot shell = closing(ConfigRoot.load(store));
+        assertThat(status(shell).due()).isZero();
+
+        shell.setField("/templates/office", "mtu", 9000);
+
+        assertThat(shell.reconcilers().unsent("push", path("s0")).changedReads())
+                .containsExactly("/templates/office");
+        shell.reconcilers().retryAll("push");
+        start(push(older), reading);
+        assertThat(arrived(older)).containsExactly("s0");
+    }
+
+    @Test
+    void aRenamedContainerOfTargetsStopsTheReconcilerAndWipesNothing() throws Exception {
+        ConfigRoot older = create(2);
+        Reconciler push = start(older);
+        arrived(older);
+
+        rename(SITES, "buildings");
+
+        await(() -> push.problem() != null);
+        assertThat(status(closing(ConfigRoot.load(store))).problem()).contains("sites");
+        assertThat(status(older).applied()).isZero();
+        assertThat(calls()).isEmpty();
+    }
+
+    @Test
+    void aNewerProgramReconcilesAContainerThatIsNotStoredYet() throws Exception {
+        ConfigRoot.create(store, changed(SITES, old -> {}, true)).close();
+        ConfigRoot newer = closing(ConfigRoot.load(store, Campus.getDefaultInstance()));
+        start(newer);
+        assertThat(arrived(newer)).isEmpty();
+
+        newer.add("/sites", campus(1).getSites(0));
+
+        assertThat(arrived(newer)).containsExactly("s0");
+    }
+}
