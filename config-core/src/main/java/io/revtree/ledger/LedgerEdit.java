@@ -130,10 +130,10 @@ public final class LedgerEdit {
         if (old == null) {
             return;
         }
-        Result.Builder result = digests(call);
+        Result.Builder result = digests(call).setFailed(true);
         Result last = records.result(call.path());
         if (last != null && last.hasApplied()) {
-            result.setApplied(last.getApplied());
+            result.setApplied(last.getApplied().toBuilder().clearReads().addAllReads(Records.appliedReads(last)));
         }
         Pending.Builder pending = withError(old, call, error).clearOpen();
         if (old.getOpen().getAgain() || !head.isSameFor(call.path(), result)) {

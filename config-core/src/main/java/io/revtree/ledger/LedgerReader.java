@@ -69,7 +69,7 @@ final class LedgerReader {
     }
 
     /** Answers a question from the newest records and the newest head. */
-    <T extends @Nullable Object> T ask(BiFunction<LedgerReport, Holder, T> question) {
+    <T> T ask(BiFunction<LedgerReport, Holder, T> question) {
         for (int reads = 1; ; reads++) {
             try {
                 Records records = read();

@@ -184,7 +184,7 @@ final class LedgerReport {
                                 at,
                                 result.hasApplied() ? result.getApplied().getState() : null)
                         .changes(),
-                result.getReadsList().stream()
+                Records.appliedReads(result).stream()
                         .filter(read -> !state.isSame(read))
                         .map(read -> new Read(read.getRead()).path())
                         .filter(read -> !read.startsWith(at))

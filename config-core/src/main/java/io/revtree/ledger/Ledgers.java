@@ -27,6 +27,7 @@ import io.revtree.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -124,7 +125,8 @@ public final class Ledgers implements Reconcilers {
     @Override
     public @Nullable TargetStatus target(String name, String path) {
         return reader(name)
-                .<@Nullable TargetStatus>ask((report, holder) -> report.target(path, holder.instance() != null));
+                .ask((report, holder) -> Optional.ofNullable(report.target(path, holder.instance() != null)))
+                .orElse(null);
     }
 
     @Override

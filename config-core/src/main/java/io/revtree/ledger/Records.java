@@ -161,6 +161,11 @@ final class Records {
         results.put(key, row);
     }
 
+    /** Returns the reads of the last successful call. */
+    static List<ReadDigest> appliedReads(Result row) {
+        return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
+    }
+
     private static Set<String> readsOf(@Nullable Result row) {
         Set<String> reads = new HashSet<>();
         if (row != null) {

@@ -13,6 +13,7 @@ import io.revtree.secrets.CopySealer;
 import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.tree.DetachedNode;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -39,14 +40,21 @@ final class Resealer {
                 if (result.getDigest().equals(step.before().digest(path))) {
                     result.setDigest(step.after().digest(path));
                 }
-                for (ReadDigest.Builder read : result.getReadsBuilderList()) {
-                    if (step.before().isSame(read.build())) {
-                        read.setDigest(step.after().digest(new Read(read.getRead())));
-                    }
+                translate(result.getReadsBuilderList(), step);
+                if (result.hasApplied()) {
+                    translate(result.getAppliedBuilder().getReadsBuilderList(), step);
                 }
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // The target becomes due, which is safe.
+        }
+    }
+
+    private static void translate(List<ReadDigest.Builder> reads, Resealing step) {
+        for (ReadDigest.Builder read : reads) {
+            if (step.before().isSame(read.build())) {
+                read.setDigest(step.after().digest(new Read(read.getRead())));
+            }
         }
     }
 

@@ -101,6 +101,19 @@ class StatusTest extends Campuses {
     }
 
     @Test
+    void aChangedReadStaysUnsentWhileItsCallsFail() {
+        ConfigRoot root = appliedAndStopped(1);
+        root.put("/profiles/office", profile("office", 9000));
+        start(push(root).backoff(Duration.ofMillis(1), Duration.ofMillis(1)), target -> {
+            target.view().get("/profiles/office");
+            throw target.attempt() < 2 ? new IllegalStateException("busy") : new PermanentFailure("refused");
+        });
+        awaitState(root, "s0", State.FAILED);
+
+        assertThat(root.reconcilers().unsent("push", path("s0")).changedReads()).containsExactly("/profiles/office");
+    }
+
+    @Test
     void aCommitWaitsOnlyForTheTargetsThatItOrAnEarlierOneChanged() {
         ConfigRoot root = appliedAndStopped(3);
         root.put("/profiles/lab", profile("lab", 1));
