@@ -22,8 +22,8 @@ public final class LedgerEdit {
     private static final int MASS_REMOVAL_TARGETS_MIN = 10;
     private static final long COLLECTION_MICROS = TimeUnit.HOURS.toMicros(1);
 
-    /** Number of calls after which garbage is collected before the hour is over. */
-    private static final long COLLECTION_CALLS = 200_000;
+    /** Fewest calls after which garbage is collected before the hour is over. Each leaves up to 7 KB. */
+    private static final long COLLECTION_CALLS_MIN = 50_000;
 
     private final Ledger ledger;
     private final Records records;
@@ -197,7 +197,7 @@ public final class LedgerEdit {
     /** Returns whether garbage is to be collected now, and notes that. An idle reconciler leaves none. */
     public boolean beginsCollection() {
         boolean isDue = Math.abs(now - header.getCollected()) >= COLLECTION_MICROS
-                || header.getUncollected() >= COLLECTION_CALLS;
+                || header.getUncollected() >= Math.max(COLLECTION_CALLS_MIN, 2 * records.resultCount());
         if (!isDue || !records.isEdited()) {
             return false;
         }

@@ -113,7 +113,7 @@ function unsent(target) {
       target.change_count || reads.length
         ? nothing
         : html`<p class="note">
-            ${target.removed ? 'The removal.' : 'The target itself is unchanged. A place that it reads may have changed, or the device may have another state.'}
+            ${target.removed ? 'The removal.' : 'The target is unchanged, but the device may have another state.'}
           </p>`
     }`;
 }
