@@ -22,9 +22,20 @@ public final class Agenda {
     public record Entry(boolean hasFailed, @Nullable Instant nextTry, long openLease, Duration openTimeout) {}
 
     private final Records records;
+    private final CommitState head;
 
-    Agenda(Records records) {
+    /** @param head the state with which the records were compared, which their cursor may lag behind */
+    Agenda(Records records, CommitState head) {
         this.records = records;
+        this.head = head;
+    }
+
+    Records records() {
+        return records;
+    }
+
+    CommitState head() {
+        return head;
     }
 
     public boolean isPaused() {

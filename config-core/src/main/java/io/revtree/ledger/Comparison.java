@@ -16,6 +16,7 @@ import io.revtree.store.BlobId;
 import io.revtree.tree.TreeDiff;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -100,7 +101,7 @@ final class Comparison {
             if (before == null || before.tree().context() != head.tree().context()) {
                 before = head.ancestor(repository, repository.commits().read(id));
             }
-            Set<String> targets = new HashSet<>();
+            Set<String> targets = new LinkedHashSet<>(); // mostly in the order of their records, which share chunks
             pattern.differing(before.tree(), head.tree(), targets::add);
             Set<Read> reads = new HashSet<>();
             TreeDiff.between(before.tree(), head.tree(), ReadScope.ofRoot(records, reads::add));

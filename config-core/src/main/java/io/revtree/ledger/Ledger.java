@@ -24,7 +24,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -198,7 +199,7 @@ public final class Ledger {
     public Agenda edit(boolean savesCursor, Consumer<LedgerEdit> edits) {
         repository.checkOpen();
         BranchHead fresh = refresh();
-        AtomicBoolean hasSealed = new AtomicBoolean();
+        AtomicReference<@Nullable Comparison> last = new AtomicReference<>();
         Tree committed = side.commitIfExists(
                 tree -> {
                     Records records = new Records(tree);
@@ -208,14 +209,26 @@ public final class Ledger {
                     }
                     Comparison comparison = compare(records, fresh);
                     edits.accept(new LedgerEdit(this, records, comparison));
-                    hasSealed.set(comparison.resealer().hasSealed());
+                    last.set(comparison);
                     return records.toTree();
                 },
-                hasSealed::get);
+                () -> Objects.requireNonNull(last.get()).resealer().hasSealed());
         if (committed == null) {
             throw forgotten();
         }
-        return new Agenda(new Records(committed));
+        return new Agenda(
+                new Records(committed), Objects.requireNonNull(last.get()).head());
+    }
+
+    /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
+    public boolean isSettled(Agenda agenda, boolean savesCursor) {
+        BlobId head = agenda.head().commit().id();
+        boolean isSaved = agenda.records().header().getCursor().getCommit().equals(Comparison.bytes(head));
+        if ((savesCursor && !isSaved) || !refresh().commit().id().equals(head)) {
+            return false;
+        }
+        Tree stored = side.read();
+        return stored != null && stored.id().equals(agenda.records().storedId());
     }
 
     /** Edits the records without a look at the branch, which may be gone. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One call of the driver or of the drift check, in a thread of its own, so that an interrupt reaches no other call. Thread-safe. */
+/** One call of the driver or of the drift check, with its time-out. Thread-safe. */
 final class Call {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -43,7 +43,8 @@ final class Call {
     private final ErrorText errors = new ErrorText();
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.RUNNING);
     private final long beganNanos = SystemCalls.nanoTime();
-    private final Thread thread;
+
+    private volatile @Nullable Thread thread;
 
     /**
      * Prepares a call whose beginning is recorded.
@@ -66,14 +67,13 @@ final class Call {
         this.lease = lease;
         this.tenure = tenure;
         this.outcomes = outcomes;
-        this.thread = SystemCalls.daemon(this::run, "revtree-call-" + reconciler);
     }
 
-    void start() {
+    void start(Workers workers) {
         try {
-            thread.start();
+            thread = workers.execute(this::run);
         } catch (OutOfMemoryError e) {
-            end(null, e);
+            boolean unused = end(null, e);
         }
     }
 
@@ -125,12 +125,16 @@ final class Call {
         if (!phase.compareAndSet(Phase.RUNNING, next)) {
             return false;
         }
-        thread.interrupt();
-        SystemCalls.unpark(thread);
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+            SystemCalls.unpark(running);
+        }
         return true;
     }
 
-    private void run() {
+    /** Returns false if the call was interrupted. */
+    private boolean run() {
         String drift = null;
         Throwable fault = null;
         try {
@@ -138,7 +142,7 @@ final class Call {
         } catch (Throwable e) { // whatever the user's code throws, its target must get a result
             fault = e;
         }
-        end(drift, fault);
+        return end(drift, fault);
     }
 
     /** Returns the drift that an observation found, or null. */
@@ -161,7 +165,7 @@ final class Call {
         }
     }
 
-    private void end(@Nullable String drift, @Nullable Throwable fault) {
+    private boolean end(@Nullable String drift, @Nullable Throwable fault) {
         Phase last = phase.getAndSet(Phase.ENDED);
         Consumer<LedgerEdit> edit = abandoned();
         try {
@@ -173,6 +177,7 @@ final class Call {
         } finally {
             outcomes.accept(new Outcome(this, true, edit));
         }
+        return last == Phase.RUNNING;
     }
 
     private Consumer<LedgerEdit> abandoned() {

@@ -48,6 +48,12 @@ final class DueQueue {
         return tenure;
     }
 
+    /** Returns the state of the records that the queue mirrors; null if its last update failed. */
+    @Nullable
+    Agenda agenda() {
+        return known;
+    }
+
     boolean isPaused() {
         return known == null || known.isPaused();
     }

@@ -185,8 +185,14 @@ final class Engine {
         }
         listen();
 
-        Round round = new Round(tenure, select());
+        Selection selected = select();
         boolean savesCursor = isStopping || SystemCalls.nanoTime() - cursorSavedNanos >= CURSOR_NANOS;
+        Agenda known = queue == null || problem != null ? null : queue.agenda();
+        if (known != null && unrecorded.isEmpty() && selected.isEmpty() && ledger.isSettled(known, savesCursor)) {
+            return;
+        }
+
+        Round round = new Round(tenure, selected);
         Agenda agenda;
         try {
             agenda = ledger.edit(savesCursor, round::edit);

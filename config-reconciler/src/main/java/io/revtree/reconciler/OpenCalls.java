@@ -21,12 +21,14 @@ final class OpenCalls {
 
     private final int concurrency;
     private final Map<String, Call> calls = new ConcurrentSkipListMap<>();
+    private final Workers workers;
     private final Thread watchdog;
 
     private volatile boolean isClosed;
 
     OpenCalls(String reconciler, int concurrency) {
         this.concurrency = concurrency;
+        this.workers = new Workers("revtree-call-" + reconciler);
         this.watchdog = SystemCalls.daemon(this::watch, "revtree-timeouts-" + reconciler);
     }
 
@@ -35,8 +37,8 @@ final class OpenCalls {
     }
 
     void begin(Call call) {
+        call.start(workers);
         calls.put(call.path(), call);
-        call.start();
     }
 
     void forget(Call call) {
