@@ -17,6 +17,7 @@ import io.revtree.tree.TreeDiff;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * or the schema has changed. Any process may do this, in a transaction or only in memory.
  */
 final class Comparison {
+
+    private static final int READ_AT_ONCE = 256;
 
     private final Repository repository;
     private final Records records;
@@ -88,7 +91,7 @@ final class Comparison {
         if (affected == null) {
             compareAll(pattern, keepsSchema);
         } else {
-            affected.forEach(path -> compare(path, head.digest(path), records.result(path)));
+            compareSome(List.copyOf(affected));
         }
         records.header().setCursor(next);
     }
@@ -114,6 +117,20 @@ final class Comparison {
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return null;
         }
+    }
+
+    private void compareSome(List<String> paths) {
+        for (int from = 0; from < paths.size(); from += READ_AT_ONCE) {
+            List<String> batch = paths.subList(from, Math.min(paths.size(), from + READ_AT_ONCE));
+            readAhead(batch);
+            batch.forEach(path -> compare(path, head.digest(path), records.result(path)));
+        }
+    }
+
+    /** Brings the nodes and the records of some targets into the cache, in a few calls of the store. */
+    void readAhead(List<String> paths) {
+        var unused = repository.reader().together(paths, head::digest);
+        var alsoUnused = repository.reader().together(paths, path -> records.result(path) != null);
     }
 
     /** Reads each tree from end to end, which lets it read ahead. */

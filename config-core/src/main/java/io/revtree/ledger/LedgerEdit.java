@@ -7,6 +7,7 @@ import io.revtree.ledger.LedgerProtos.OpenCall;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -63,12 +64,20 @@ public final class LedgerEdit {
         return header.getPause() == Header.Pause.NONE;
     }
 
-    /** Records that a call begins; returns null if the target is not due any more. */
-    public @Nullable Assignment begin(String path, Duration timeout) {
-        Pending old = records.pending(path);
-        if (old == null || old.getWaits()) {
-            return null;
+    /** Records that calls begin for those of some targets that are still due. */
+    public List<Assignment> begin(List<String> paths, Duration timeout) {
+        comparison.readAhead(paths);
+        List<Assignment> begun = new ArrayList<>();
+        for (String path : paths) {
+            Pending pending = records.pending(path);
+            if (pending != null && !pending.getWaits()) {
+                begun.add(begin(path, pending, timeout));
+            }
         }
+        return begun;
+    }
+
+    private Assignment begin(String path, Pending old, Duration timeout) {
         long number = header.getCall() + 1;
         header.setCall(number).setUncollected(header.getUncollected() + 1);
         OpenCall.Builder call = OpenCall.newBuilder()

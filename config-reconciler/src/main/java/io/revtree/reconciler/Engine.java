@@ -331,24 +331,13 @@ final class Engine {
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
             Settings.Brakes brakes = settings.brakes();
             begins = holds && edit.passesBrakes(brakes.failuresMax(), brakes.allowsMassRemoval());
-            retries = begins ? begin(edit, selected.retries()) : List.of();
-            fresh = begins ? begin(edit, selected.fresh()) : List.of();
+            retries = begins ? edit.begin(selected.retries(), settings.timeout()) : List.of();
+            fresh = begins ? edit.begin(selected.fresh(), settings.timeout()) : List.of();
             observations = begins && sweep != null && selected.observations() > 0
                     ? edit.observations(sweep.position(), selected.observations(), calls::has)
                     : List.of();
             collects =
                     holds && settings.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
-        }
-
-        private List<Assignment> begin(LedgerEdit edit, List<String> paths) {
-            List<Assignment> begun = new ArrayList<>();
-            for (String path : paths) {
-                Assignment assignment = edit.begin(path, settings.timeout());
-                if (assignment != null) {
-                    begun.add(assignment);
-                }
-            }
-            return begun;
         }
 
         /** Starts what the committed transaction has begun. */
