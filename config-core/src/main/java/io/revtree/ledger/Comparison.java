@@ -129,8 +129,8 @@ final class Comparison {
 
     /** Brings the nodes and the records of some targets into the cache, in a few calls of the store. */
     void readAhead(List<String> paths) {
-        var unused = repository.reader().together(paths, head::digest);
-        var alsoUnused = repository.reader().together(paths, path -> records.result(path) != null);
+        var unusedNodes = repository.reader().together(paths, head::digest);
+        var unusedRecords = repository.reader().together(paths, path -> records.result(path) != null);
     }
 
     /** Reads each tree from end to end, which lets it read ahead. */
