@@ -7,6 +7,7 @@ import io.revtree.refs.RefWriter;
 import io.revtree.refs.SideRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.Registration;
+import io.revtree.thread.Retries;
 import io.revtree.thread.SystemCalls;
 import java.time.Clock;
 import java.time.Instant;
@@ -21,6 +22,8 @@ public final class LeaseRef {
 
     /** Time after which a lease whose value has not changed is free. */
     static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final KvStore store;
     private final String ref;
@@ -99,6 +102,22 @@ public final class LeaseRef {
     public @Nullable String livingHolder(Sighting seen) {
         boolean isRecent = Math.abs(now() - seen.value.getTime()) < TimeUnit.NANOSECONDS.toMicros(EXPIRY_NANOS);
         return !seen.isFree() && (seen.isWitnessed || isRecent) ? seen.value.getHolder() : null;
+    }
+
+    /**
+     * Returns the holder as {@link #livingHolder} does, but trusts no clock to say that it is gone: it watches a lease that was not
+     * released until that changes or expires.
+     */
+    public @Nullable String provenHolder(Sighting seen) {
+        Sighting now = seen;
+        while (now != null && !now.isFree() && livingHolder(now) == null) {
+            Retries.rest(WATCH_NANOS);
+            if (Thread.currentThread().isInterrupted()) {
+                break;
+            }
+            now = read();
+        }
+        return now == null || now.isFree() ? null : now.value.getHolder();
     }
 
     /** Creates the ref as free, unless it exists. The first holder gets a number above the given one. */

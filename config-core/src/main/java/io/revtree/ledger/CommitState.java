@@ -93,7 +93,6 @@ final class CommitState {
     }
 
     boolean isSame(ReadDigest recorded) {
-        return !recorded.getDigest().equals(Read.UNKNOWN)
-                && recorded.getDigest().equals(digest(new Read(recorded.getRead())));
+        return recorded.getDigest().equals(digest(new Read(recorded.getRead())));
     }
 }

@@ -133,8 +133,9 @@ public final class LedgerEdit {
      * Records a failure. The target is due at once if it has changed since the call began.
      *
      * @param backoff the time until the next call; null for a permanent failure
+     * @param isOfDevice false for an outage of the store, which must not engage the brake
      */
-    public void failed(Assignment call, String error, @Nullable Duration backoff) {
+    public void failed(Assignment call, String error, @Nullable Duration backoff, boolean isOfDevice) {
         Pending old = openFor(call);
         if (old == null) {
             return;
@@ -145,6 +146,7 @@ public final class LedgerEdit {
             result.setApplied(last.getApplied().toBuilder().clearReads().addAllReads(Records.appliedReads(last)));
         }
         Pending.Builder pending = withError(old, call, error).clearOpen();
+        pending.setCountsAsFailure(isOfDevice ? pending.getCountsAsFailure() : old.getCountsAsFailure());
         if (old.getOpen().getAgain() || !head.isSameFor(call.path(), result)) {
             Comparison.dueAtOnce(pending);
         } else if (backoff == null) {

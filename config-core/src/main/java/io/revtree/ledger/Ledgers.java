@@ -165,7 +165,7 @@ public final class Ledgers implements Reconcilers {
                     .pending()
                     .filter(row -> !row.getError().isEmpty())
                     .toList();
-            failed.stream().filter(row -> !row.hasOpen()).map(Records::path).forEach(edit::makeDue);
+            failed.stream().map(Records::path).forEach(edit::makeDue);
             count.set(failed.size());
         });
         return count.get();
@@ -201,7 +201,7 @@ public final class Ledgers implements Reconcilers {
     public void forget(String name) {
         LedgerReader reader = reader(name);
         LeaseRef.Sighting seen = reader.lease().read();
-        String instance = seen == null ? null : reader.lease().livingHolder(seen);
+        String instance = seen == null ? null : reader.lease().provenHolder(seen);
         if (instance != null) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT, "the reconciler " + name + " is running (" + instance + "); stop it first");

@@ -27,8 +27,8 @@ public record Read(String text) {
     /** The digest of a read that fails because nothing is there. */
     static final ByteString ABSENT = ByteString.EMPTY;
 
-    /** A digest that equals no other, not even itself. */
-    static final ByteString UNKNOWN = ByteString.copyFromUtf8("?");
+    /** The digest of a read whose path the schema does not have, or spells differently. */
+    private static final ByteString NOT_IN_SCHEMA = ByteString.copyFromUtf8("?");
 
     private static final String CONTENT = "content ";
     private static final String KEYS = "keys";
@@ -91,10 +91,15 @@ public record Read(String text) {
     ByteString digest(Tree tree) {
         ConfigPath path = path();
         String kind = kind();
+        // After a renaming, changes would not be found under the recorded path, so that must count as a change.
         try {
             if (!tree.spelled(path).equals(path)) {
-                return UNKNOWN; // after a renaming, changes would not be found under the recorded path
+                return NOT_IN_SCHEMA;
             }
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return NOT_IN_SCHEMA;
+        }
+        try {
             if (kind.startsWith(CONTENT)) {
                 int depth = Integer.parseInt(kind.substring(CONTENT.length()));
                 return hash(Stream.of(tree.contentId(path, depth) + " " + tree.exists(path)));
@@ -106,9 +111,9 @@ public record Read(String text) {
                 case KEYS -> hash(tree.keys(path));
                 case COUNT -> ByteString.copyFromUtf8(Long.toString(tree.count(path)));
                 case EXISTS -> tree.exists(path) ? ByteString.copyFromUtf8("1") : ABSENT;
-                default -> UNKNOWN;
+                default -> NOT_IN_SCHEMA;
             };
-        } catch (NodeNotFoundException | InvalidPathException | NotAContainerException e) {
+        } catch (NodeNotFoundException | NotAContainerException e) {
             return ABSENT;
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.lease.LeaseKeeper;
 import io.revtree.ledger.Assignment;
 import io.revtree.ledger.LedgerEdit;
+import io.revtree.store.StoreUnavailableException;
 import io.revtree.thread.SystemCalls;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -211,7 +212,8 @@ final class Call {
         }
         Duration backoff =
                 fault instanceof PermanentFailure ? null : settings.backoff().after(attempt);
-        return edit -> edit.failed(assignment, error, backoff);
+        boolean isOfDevice = !(fault instanceof StoreUnavailableException);
+        return edit -> edit.failed(assignment, error, backoff, isOfDevice);
     }
 
     /** Returns the words of a device for the log, where they must neither begin a line nor steer a terminal. */

@@ -3,8 +3,11 @@ package io.revtree.reconciler;
 import io.revtree.CollectOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.ReconcilerException;
 import io.revtree.Registration;
+import io.revtree.RevisionNotFoundException;
 import io.revtree.lease.LeaseKeeper;
 import io.revtree.ledger.Agenda;
 import io.revtree.ledger.Assignment;
@@ -271,14 +274,17 @@ final class Engine {
         return Math.min(poll, Math.max(work, rate.nanosToNext()));
     }
 
-    /** Notes a failed round. The fault may be this instance's own, so it lets another one try after a while. */
+    /** Notes a failed round. Unless the branch or the pattern is gone, the fault may be this instance's own: another one gets a try. */
     private void failed(Throwable fault) {
         long now = SystemCalls.nanoTime();
         if (problem == null && !ledger.isClosed()) {
             LOG.warn("Reconciler {} cannot work, and keeps trying: {}", ledger.name(), fault.toString());
             LOG.debug("Reconciler {} cannot work", ledger.name(), fault);
         }
-        if (problem == null || lease.tenure() == 0) {
+        boolean isOfTree = fault instanceof RevisionNotFoundException
+                || fault instanceof NodeNotFoundException
+                || fault instanceof InvalidPathException;
+        if (problem == null || lease.tenure() == 0 || isOfTree) {
             failingSinceNanos = now;
         } else if (now - failingSinceNanos >= FAILING_NANOS_MAX) {
             failingSinceNanos = now;

@@ -18,6 +18,8 @@ final class ErrorText {
     static final int CHARS_MAX = 2_000;
 
     private static final int CAUSES_MAX = 5;
+    private static final int BASE64_BITS = 6;
+    private static final int BASE64_CHARS_MIN = 4;
     private static final String HIDDEN = "[secret]";
 
     /** The parts of a secret that no way of quoting changes. Shorter ones would hide ordinary words. */
@@ -75,11 +77,24 @@ final class ErrorText {
                 json(text, ""),
                 json(text, "<>&='"),
                 URLEncoder.encode(text, StandardCharsets.UTF_8),
-                Base64.getEncoder().withoutPadding().encodeToString(secret.toByteArray()));
+                Base64.getEncoder().withoutPadding().encodeToString(secret.toByteArray()),
+                withinBase64(secret, 0),
+                withinBase64(secret, 1),
+                withinBase64(secret, 2));
         Matcher parts = PLAIN_PART.matcher(text);
         return Stream.of(whole, text.lines().map(String::strip), parts.results().map(part -> part.group()))
                 .flatMap(some -> some)
                 .filter(spelling -> !spelling.isBlank());
+    }
+
+    /** Returns the characters that a secret alone decides within a longer text, such as "user:password", at an offset modulo 3. */
+    private static String withinBase64(ByteString secret, int offset) {
+        byte[] shifted = ByteString.copyFrom(new byte[offset]).concat(secret).toByteArray();
+        int from = (offset * Byte.SIZE + BASE64_BITS - 1) / BASE64_BITS;
+        int to = shifted.length * Byte.SIZE / BASE64_BITS;
+        return to - from < BASE64_CHARS_MIN
+                ? ""
+                : Base64.getEncoder().encodeToString(shifted).substring(from, to);
     }
 
     /** @param alsoEscaped characters that some printers write by their numbers */

@@ -6,6 +6,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
+import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -137,5 +138,19 @@ class BrakesTest extends Campuses {
         start(copy);
 
         assertThat(arrived(copy)).containsExactly("s0", "s1");
+    }
+
+    @Test
+    void anOutageOfTheStoreIsNotAFailureOfADevice() {
+        ConfigRoot root = create(1);
+        start(push(root).pauseAfterFailures(1).backoff(Duration.ofMillis(1), Duration.ofMillis(1)), target -> {
+            if (target.attempt() == 1) {
+                throw new StoreUnavailableException("the store is away");
+            }
+        });
+
+        await(() -> status(root).hasArrived() || status(root).paused() != null);
+
+        assertThat(status(root).paused()).isNull();
     }
 }

@@ -87,4 +87,16 @@ class SchemaVersionsTest extends Campuses {
 
         assertThat(arrived(newer)).containsExactly("s0");
     }
+
+    @Test
+    void theReadOfAnAbsentNodeIsMadeAgainAfterItsContainerIsRenamed() throws Exception {
+        ConfigRoot older = create(1);
+        Reconciler push = start(push(older), target -> target.view().exists("/profiles/guest"));
+        arrived(older);
+        push.close();
+
+        rename(PROFILES, "templates");
+
+        assertThat(status(closing(ConfigRoot.load(store))).due()).isEqualTo(1);
+    }
 }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -260,5 +261,17 @@ class SecretsTest extends Campuses {
 
         assertThat(status(root, "s0").error()).contains("secrets have been marked");
         assertThat(stored(root)).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aPasswordIsRemovedFromAHeaderOfBasicAuthentication() {
+        ErrorText errors = new ErrorText();
+        errors.hide(ByteString.copyFromUtf8("correct-horse"));
+
+        for (String user : List.of("a", "ab", "abc")) {
+            byte[] login = (user + ":correct-horse").getBytes(StandardCharsets.UTF_8);
+            assertThat(errors.of("Basic " + Base64.getEncoder().encodeToString(login)))
+                    .matches("Basic .{3,6}\\[secret].{0,3}");
+        }
     }
 }

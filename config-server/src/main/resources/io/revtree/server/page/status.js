@@ -15,6 +15,9 @@ const PAUSE_FACTOR = 4;
 /** The longest time that a view waits for its status. A later answer is drawn when it comes. */
 const PATIENCE_MILLIS = 500;
 
+/** The time after which a poll without an answer is reported, and after which data is read again although all is at rest. */
+const STALE_MILLIS = 10_000;
+
 /**
  * The last answer. `problem` tells why there is no newer one, and `skewMillis` how far the server's clock is ahead.
  * @type {{reconcilers: Reconciler[], problem: string, skewMillis: number}}
@@ -34,7 +37,8 @@ let reload = () => true;
  */
 let followed = null;
 
-const names = () => JSON.stringify(status.reconcilers.map(({name, branch, pattern}) => [name, branch, pattern]));
+const names = () =>
+  JSON.stringify(status.reconcilers.map(({name, branch, pattern, problem}) => [name, branch, pattern, !!problem]));
 
 /** @param {string} name */
 export const routeOf = (name) => `/v1/reconcilers/${encodeURIComponent(name)}`;
@@ -62,6 +66,11 @@ export class Feed {
     this.key = key;
     this.read = read;
     this.data = /** @type {T | undefined} */ (drawnFeeds().find((feed) => feed.key === key)?.data);
+  }
+
+  /** True while the data is that of an earlier view, and so may be from before a commit. */
+  get isInherited() {
+    return this.#shown === 0;
   }
 
   /** @param {string} stamp the state of reconcilers at rest; empty if the data may have changed in any case */
@@ -109,6 +118,7 @@ class LiveStatus extends HTMLElement {
   draw() {
     const focused = element(':focus', this);
     const section = focused?.closest('section');
+    this.classList.toggle('outdated', !!this.feed?.isInherited);
     render(this.#template(), this);
     // A button goes when its work is done. The keyboard then continues from the heading above it.
     if (focused && !focused.isConnected)
@@ -149,6 +159,11 @@ export async function poll() {
   const mine = ++turn;
   const began = performance.now();
   let pauseMillis = RESTING_MILLIS;
+  const overdue = setTimeout(() => {
+    if (mine !== turn) return;
+    status.problem = 'the server has not answered yet';
+    drawAll();
+  }, STALE_MILLIS);
   try {
     /** @type {Reconcilers} */
     const {now, items} = await get('/v1/reconcilers');
@@ -156,7 +171,9 @@ export async function poll() {
     Object.assign(status, {reconcilers: items, skewMillis: Date.parse(now) - Date.now()});
     if (followed !== null && followed !== names() && reload()) followed = null;
     const isAtRest = items.every((one) => one.arrived);
-    const stamp = isAtRest ? JSON.stringify(items.map(({name, commit}) => [name, commit])) : '';
+    // A retry can come and go between two polls, without a commit.
+    const period = Math.floor(began / STALE_MILLIS);
+    const stamp = isAtRest ? JSON.stringify([period, items.map(({name, commit}) => [name, commit])]) : '';
     if (items.length) await Promise.all(drawnFeeds().map((feed) => feed.update(stamp)));
     status.problem = '';
     if (items.some((one) => one.due && one.instance)) pauseMillis = BUSY_MILLIS;
@@ -166,6 +183,8 @@ export async function poll() {
     if (mine !== turn) return;
     status.problem = problem.message;
     if (problem.status === 401 || !status.reconcilers.length) pauseMillis = DORMANT_MILLIS;
+  } finally {
+    clearTimeout(overdue);
   }
   drawAll();
   if (mine !== turn || document.hidden || !firstPoll) return;
