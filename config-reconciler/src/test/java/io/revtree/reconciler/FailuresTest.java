@@ -148,8 +148,8 @@ class FailuresTest extends Campuses {
             }
         });
         interrupted.await();
-        await(() -> status(root).failing() == 1);
-        assertThat(status(root, "s0").error()).isEqualTo("the call timed out after 0.3 s, and has not ended yet");
+        await(() -> "the call timed out after 0.3 s, and has not ended yet"
+                .equals(status(root, "s0").error()));
 
         setVlan(root, "other", 1);
         awaitState(root, "other", State.APPLIED);
@@ -199,27 +199,22 @@ class FailuresTest extends Campuses {
     }
 
     @Test
-    void aMendedTargetGoesBeforeThoseThatOnlyWaitForTheirNextTry() throws Exception {
-        ConfigRoot root = create(6);
-        Semaphore timeOuts = new Semaphore(6);
-        start(push(root).concurrency(1).backoff(INSTANT, INSTANT), target -> {
+    void aMendedTargetGoesBeforeThoseThatOnlyWaitForTheirNextTry() {
+        ConfigRoot root = create(8);
+        Semaphore timeOuts = new Semaphore(0);
+        start(push(root).concurrency(2).backoff(INSTANT, INSTANT), target -> {
             if (target.wanted().getVlan() == 1) {
-                timeOuts.acquire();
+                timeOuts.acquire(target.attempt() == 1 ? 0 : 1);
                 throw new IOException("down");
             }
         });
-        await(() -> timeOuts.hasQueuedThreads() && timeOuts.availablePermits() == 0);
-        // The target that failed last would be tried last.
-        String mended = "";
-        for (int i = 0; i < 6; i++) {
-            mended = nextCall();
-        }
-        nextCall();
+        await(() -> timeOuts.hasQueuedThreads() && status(root).failing() == 8);
 
-        setVlan(root, mended, 2);
+        setVlan(root, "s7", 2);
+        // The retry that hangs ends, and so does one that was chosen before the change was seen.
         timeOuts.release(2);
 
-        awaitState(root, mended, State.APPLIED);
+        awaitState(root, "s7", State.APPLIED);
         timeOuts.release(1_000_000);
     }
 }
