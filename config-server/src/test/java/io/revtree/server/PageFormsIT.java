@@ -136,9 +136,10 @@ class PageFormsIT {
             assertThat(browser.all("[aria-invalid], [role=alert]:not(:empty)")).isEmpty();
 
             browser.fill("spares", "[{\"item\": -1}]");
+            // This line appears a moment after the typing, and would move the button from under a click.
+            browser.find("[name=spares] [role=status]", "-1 is not a whole number");
             browser.find("form.fields button.main").click();
             browser.find("[role=alert]", "Correct line 1 of spares first.");
-            browser.find("[name=spares] [role=status]", "-1 is not a whole number");
             browser.find("[name=spares][aria-invalid]");
         }
     }

@@ -128,8 +128,8 @@ class PageReconcilersIT {
                     adapter -> adapter.toBuilder().setVendor("Lumen").build());
             browser.find(".delivery .reads", "/adapters/xgs");
             root.reconcilers().resume("push");
-            browser.awaitGone(".delivery .reads");
             browser.find(".delivery", "next try in");
+            browser.find(".delivery .reads", "/adapters/xgs");
 
             browser.find(".children a", "ports").click();
             browser.find(".delivery", "as a part of " + FIRST);
