@@ -53,6 +53,9 @@ final class DemoPage {
     /** Level of the server's log of requests, which {@code serve} prints. */
     private static final String REQUESTS_LEVEL = "org.slf4j.simpleLogger.log.io.revtree.server.requests";
 
+    /** Level of the reconciler's log. The page shows the simulated failures, and the terminal keeps the link in view. */
+    private static final String RECONCILER_LEVEL = "org.slf4j.simpleLogger.log.io.revtree.reconciler";
+
     private final Terminal terminal;
     private final Output out;
 
@@ -71,6 +74,7 @@ final class DemoPage {
      */
     void show(int port) {
         System.setProperty(REQUESTS_LEVEL, "warn");
+        System.setProperty(RECONCILER_LEVEL, "error");
         out.line("# A network of a thousand devices in memory. Ctrl-C ends it, and nothing is left behind.");
         out.flush();
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
