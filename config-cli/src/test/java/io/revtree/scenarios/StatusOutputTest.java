@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What {@code status} prints, and when it succeeds. */
+/** The output and the exit codes of {@code status}. */
 class StatusOutputTest {
 
     private static final String SERVICES = "/services/*";

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * What each commit wants for each device, and the checks of the status against the devices. It reads the tree and the status through
+ * The wanted state of each device at each commit, and the checks of the status against the devices. It reads the tree and the status through
  * an {@link InstantStore}, after each change of either. Commits are numbered from 0.
  */
 final class Model {

@@ -29,7 +29,7 @@ final class CallInput {
     private final JsonCodec codec;
     private final boolean readsReferences;
 
-    /** Whether it is a container, for each path that every call reads. */
+    /** The paths that every call reads, with true for a container. */
     private final Map<String, Boolean> shared = new LinkedHashMap<>();
 
     /**
