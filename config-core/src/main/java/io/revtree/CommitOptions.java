@@ -4,6 +4,8 @@ import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitInfo.Leniency;
 import io.revtree.repository.Settings;
 import io.revtree.secrets.Sealing;
+import io.revtree.status.Deadline;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null, Leniency.NONE, true);
+    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null, Leniency.NONE, true, null);
 
     private final @Nullable String author;
     private final @Nullable String message;
@@ -21,6 +23,7 @@ public final class CommitOptions {
     private final @Nullable ChangeId expected;
     private final Leniency leniency;
     private final boolean mayUseKeyring;
+    private final @Nullable Deadline deadline;
 
     private CommitOptions(
             @Nullable String author,
@@ -28,7 +31,9 @@ public final class CommitOptions {
             boolean strict,
             @Nullable ChangeId expected,
             Leniency leniency,
-            boolean mayUseKeyring) {
+            boolean mayUseKeyring,
+            @Nullable Deadline deadline) {
+        this.deadline = deadline;
         this.mayUseKeyring = mayUseKeyring;
         this.leniency = leniency;
         this.strict = strict;
@@ -54,7 +59,8 @@ public final class CommitOptions {
      * @throws LimitExceededException if the name is too long
      */
     public CommitOptions author(String name) {
-        return new CommitOptions(CommitInfo.checkAuthor(name), message, strict, expected, leniency, mayUseKeyring);
+        return new CommitOptions(
+                CommitInfo.checkAuthor(name), message, strict, expected, leniency, mayUseKeyring, deadline);
     }
 
     /**
@@ -65,7 +71,8 @@ public final class CommitOptions {
      * @throws LimitExceededException if the text is too long
      */
     public CommitOptions message(String text) {
-        return new CommitOptions(author, CommitInfo.checkMessage(text), strict, expected, leniency, mayUseKeyring);
+        return new CommitOptions(
+                author, CommitInfo.checkMessage(text), strict, expected, leniency, mayUseKeyring, deadline);
     }
 
     /**
@@ -75,7 +82,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true, expected, leniency, mayUseKeyring);
+        return new CommitOptions(author, message, true, expected, leniency, mayUseKeyring, deadline);
     }
 
     /**
@@ -87,7 +94,13 @@ public final class CommitOptions {
      */
     public CommitOptions expect(ChangeId change) {
         return new CommitOptions(
-                author, message, strict, Objects.requireNonNull(change, ChangeId.ABSENT), leniency, mayUseKeyring);
+                author,
+                message,
+                strict,
+                Objects.requireNonNull(change, ChangeId.ABSENT),
+                leniency,
+                mayUseKeyring,
+                deadline);
     }
 
     /**
@@ -97,7 +110,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions ignoreRules() {
-        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES, mayUseKeyring);
+        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES, mayUseKeyring, deadline);
     }
 
     /**
@@ -109,7 +122,8 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions keepViolations() {
-        return new CommitOptions(author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), mayUseKeyring);
+        return new CommitOptions(
+                author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), mayUseKeyring, deadline);
     }
 
     /**
@@ -120,7 +134,48 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions withoutKeyring() {
-        return new CommitOptions(author, message, strict, expected, leniency, false);
+        return new CommitOptions(author, message, strict, expected, leniency, false, deadline);
+    }
+
+    /**
+     * Returns these options with each commit taken back unless it is {@link ConfigRoot#confirmations confirmed} in time. The root keeps
+     * the deadline while it is open; see docs/confirming.md. Such a commit throws {@link DeadlineException} if it would replace the
+     * schema, and {@link UnreadableTreeException} if the tree has format version 1.
+     *
+     * @param time from a second to a day
+     * @return the new options
+     * @throws IllegalArgumentException if the time is shorter or longer
+     */
+    public CommitOptions confirmWithin(Duration time) {
+        return deadline(new Deadline(time, null));
+    }
+
+    /**
+     * Returns these options as {@link #confirmWithin} does, for a deadline that can name a reconciler. The commit is then confirmed once
+     * all targets that it made due have applied it, and taken back at once when one of them fails permanently.
+     *
+     * @param within the deadline
+     * @return the new options
+     */
+    public CommitOptions deadline(Deadline within) {
+        return new CommitOptions(
+                author,
+                message,
+                strict,
+                expected,
+                leniency,
+                mayUseKeyring,
+                Objects.requireNonNull(within, "the deadline is null"));
+    }
+
+    @Nullable
+    Deadline deadline() {
+        return deadline;
+    }
+
+    /** Returns whether an edit cannot join the commit that a before hook was called for, since that would ignore an option. */
+    boolean needsOwnCommit() {
+        return expected != null || deadline != null;
     }
 
     /** Returns the keys that a commit may use; null for none. */
@@ -150,7 +205,8 @@ public final class CommitOptions {
                 leniency.noteIn(message == null ? CommitInfo.checkMessage(defaultMessage) : message),
                 expected,
                 leniency,
-                new Sealing(keyring(root)));
+                new Sealing(keyring(root)),
+                deadline);
     }
 
     boolean isStrict() {
@@ -174,7 +230,8 @@ public final class CommitOptions {
                 strict || others.strict,
                 expected == null ? others.expected : expected,
                 atLeast(others.leniency),
-                mayUseKeyring && others.mayUseKeyring);
+                mayUseKeyring && others.mayUseKeyring,
+                deadline == null ? others.deadline : deadline);
     }
 
     /** Returns what is set, for logs. */
@@ -182,6 +239,7 @@ public final class CommitOptions {
     public String toString() {
         return "author " + (author == null ? "unset" : "'" + author + "'") + ", message "
                 + (message == null ? "unset" : "'" + message + "'")
-                + (expected == null ? "" : ", expecting " + expected);
+                + (expected == null ? "" : ", expecting " + expected)
+                + (deadline == null ? "" : ", to be confirmed within " + Deadline.text(deadline.within()));
     }
 }

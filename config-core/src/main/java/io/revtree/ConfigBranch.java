@@ -701,7 +701,7 @@ public class ConfigBranch extends TreeEditor {
 
     @Override
     void make(EditDescription description, UnaryOperator<Tree> edit) {
-        if (options.expected() != null) {
+        if (options.needsOwnCommit()) {
             branch.hooks().refuseInBeforeHook(); // the edit would join another commit, and land whatever it changes
         }
         writer.edit(description::message, edit);

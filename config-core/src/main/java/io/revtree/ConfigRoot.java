@@ -18,6 +18,7 @@ import io.revtree.repository.Tags;
 import io.revtree.repository.TreeCopier;
 import io.revtree.repository.TreeOpener;
 import io.revtree.schema.TreeSchema;
+import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import io.revtree.store.KvStore;
 import io.revtree.tree.Tree;
@@ -734,6 +735,36 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Reconcilers reconcilers() {
         return ledgers;
+    }
+
+    /**
+     * Returns the commits that wait for a confirmation, on all branches and of all processes. The caller is this root's author.
+     *
+     * @return the means to list, confirm and take back
+     * @see CommitOptions#confirmWithin
+     */
+    public Confirmations confirmations() {
+        return confirmations(repository().settings().author());
+    }
+
+    /**
+     * Returns the {@link #confirmations()} for another caller.
+     *
+     * @param caller the name that decisions are recorded with, and the author whose only waiting commit needs no id
+     * @return the means to list, confirm and take back
+     */
+    public Confirmations confirmations(String caller) {
+        throw new UnsupportedOperationException();
+    }
+
+    /**
+     * Keeps the deadlines of all commits in the background, not only those that this root made. That takes two threads, a look at the
+     * store each second, and a lease by which others see that there is a keeper.
+     *
+     * @return the registration; the work ends when all of them are closed, or the root is
+     */
+    public Registration keepDeadlines() {
+        return () -> {};
     }
 
     /**

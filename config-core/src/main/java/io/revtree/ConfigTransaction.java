@@ -17,6 +17,7 @@ import io.revtree.repository.RestoreEdit;
 import io.revtree.secrets.EditSealer;
 import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretMerge;
+import io.revtree.status.Deadline;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.write.TransactionConditions;
@@ -65,6 +66,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** The only change that may land; null for any. */
     private @Nullable ChangeId expectedChange;
+
+    private @Nullable Deadline deadline;
 
     private CommitInfo.Leniency leniency = CommitInfo.Leniency.NONE;
 
@@ -132,6 +135,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         this.author = options.authorOr(author);
         this.message = options.message();
         this.expectedChange = options.expected();
+        this.deadline = options.deadline();
+
         this.leniency = options.leniency();
     }
 
@@ -502,7 +507,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 leniency.noteIn(message == null ? summary.message() : message),
                 expectedChange,
                 leniency,
-                sealing);
+                sealing,
+                deadline);
     }
 
     /** Makes this a transaction that cannot be committed. */

@@ -93,6 +93,9 @@ public enum FaultKind {
         if (fault instanceof ReconcilerException ofReconciler) {
             return ofReconciler.kind();
         }
+        if (fault instanceof DeadlineException ofDeadline) {
+            return ofDeadline.kind();
+        }
         if (fault instanceof PrunedRevisionException) {
             return GONE;
         }

@@ -28,8 +28,8 @@ final class RetriedTransaction {
     /** Runs and commits edits as {@link ConfigBranch#transact} describes. */
     <R> R run(Function<ConfigTransaction, R> edits) {
         Worktree joined = branch.hooks().currentWorktree();
-        // Edits that expect a change need a commit of their own, which a before hook is refused.
-        if (joined == null || options.expected() != null) {
+        // Edits that expect a change or have a deadline need a commit of their own, which a before hook is refused.
+        if (joined == null || options.needsOwnCommit()) {
             return retry(edits);
         }
         repository.checks().refuseInCheck();

@@ -1,6 +1,7 @@
 package io.revtree.commit;
 
 import io.revtree.history.CommitObject;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A change that a caller wants to commit to a branch, whatever its head is by then. */
@@ -21,6 +22,15 @@ public interface CommitAttempt {
      * change that is made anew on each head.
      */
     default @Nullable CommitObject madeOn() {
+        return null;
+    }
+
+    /**
+     * Returns the function that records a draft elsewhere before it is sent to the store; null for none. It is called anew for each
+     * draft that moves the branch. Such a draft is published alone, so its base is in the store. If the function throws, the commit
+     * fails without having been sent.
+     */
+    default @Nullable Consumer<Draft> announcer() {
         return null;
     }
 

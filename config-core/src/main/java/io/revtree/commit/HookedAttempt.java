@@ -9,6 +9,7 @@ import io.revtree.hooks.Hooks;
 import io.revtree.hooks.SeenChanges;
 import io.revtree.secrets.EditSealer;
 import io.revtree.tree.Tree;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,11 @@ public final class HookedAttempt implements CommitAttempt {
     @Override
     public @Nullable CommitObject madeOn() {
         return attempt.madeOn();
+    }
+
+    @Override
+    public @Nullable Consumer<Draft> announcer() {
+        return attempt.announcer();
     }
 
     @Override

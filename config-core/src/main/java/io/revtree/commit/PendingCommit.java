@@ -59,7 +59,7 @@ final class PendingCommit {
     /** True if an earlier draft was dropped, because the head moved. */
     boolean redraft;
 
-    /** True if the commit is published in a batch of its own, because a batch with several failed. */
+    /** True if the commit is published in a batch of its own, because it is announced, or a batch with several failed. */
     boolean alone;
 
     /** True if the thread was interrupted while it waited. */
@@ -79,6 +79,7 @@ final class PendingCommit {
     PendingCommit(CommitInfo info, CommitAttempt attempt, long ticket, long arrivedNanos, long deadlineNanos) {
         this.info = info;
         this.attempt = attempt;
+        this.alone = attempt.announcer() != null;
         this.ticket = ticket;
         this.arrivedNanos = arrivedNanos;
         this.deadlineNanos = deadlineNanos;

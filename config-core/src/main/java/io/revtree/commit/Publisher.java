@@ -1,6 +1,7 @@
 package io.revtree.commit;
 
 import io.revtree.ContentionException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.UnknownCommitException;
 import io.revtree.history.Commits;
 import io.revtree.history.PruneRetry;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes drafts to one branch, and finds out whether they landed. Called by one thread at a time. */
@@ -122,6 +124,10 @@ final class Publisher {
                 groupCommit.deferred(batch);
                 return;
             }
+            if (target != base && !announce()) {
+                return;
+            }
+
             // Send the batch until it is known to have landed. If it has not, its commits are completed or requeued.
             BranchHead landed = land();
             if (landed == null) {
@@ -143,6 +149,36 @@ final class Publisher {
             // Let the committing threads return.
             scheduler.landed(batch, SystemCalls.nanoTime() - startedNanos);
             groupCommit.landed(batch);
+        }
+
+        /** Calls the announcer of a commit that has one. If that fails, this ends or requeues the commit, and returns false. */
+        private boolean announce() {
+            PendingCommit only = batch.get(0);
+            Consumer<Draft> announcer = only.attempt.announcer();
+            try {
+                if (announcer != null) {
+                    announcer.accept(only.draft());
+                }
+                return true;
+            } catch (UnknownOutcomeException e) {
+                // The doubt is about the record, not about this commit.
+                fail(new StoreUnavailableException(
+                        "the store did not answer while the commit was recorded; nothing was committed", e));
+            } catch (PrunedRevisionException e) {
+                outdated();
+            } catch (RuntimeException e) {
+                fail(e);
+            }
+            return false;
+        }
+
+        /** Has the batch drafted again, because its base was pruned. */
+        private void outdated() {
+            try {
+                lost(headReader.read(base));
+            } catch (RuntimeException e) {
+                fail(e);
+            }
         }
 
         /**

@@ -214,6 +214,7 @@ final class RetentionWalk {
             inherited.mustKeep = true;
             inherited.isReachable = true;
         }
+        keepHeld(roots, id -> found.computeIfAbsent(id, history::read));
         for (BlobId pending : roots.pending()) {
             if (isWhole(pending) && !history.read(pending).isSide()) {
                 inherited(history.read(pending)).mustKeep = true;
@@ -221,6 +222,22 @@ final class RetentionWalk {
         }
         for (BlobId dropped : roots.dropped()) {
             ofRoot.apply(dropped).inGrace = true;
+        }
+    }
+
+    /** Keeps the commits between each head and the commits below it from which side tags hold history. */
+    private void keepHeld(RefSnapshot roots, Function<BlobId, CommitObject> commits) {
+        Set<BlobId> heads = roots.deletedHeads();
+        roots.heads().values().forEach(head -> heads.add(head.commit()));
+        for (BlobId held : roots.heldSince()) {
+            CommitObject first = commits.apply(held);
+            for (BlobId id : heads) {
+                CommitObject head = commits.apply(id);
+                if (history.isFirstParentAncestor(first, head)) {
+                    Inherited inherited = inherited(head);
+                    inherited.commitsLeft = Math.max(inherited.commitsLeft, head.sequence() - first.sequence() + 1);
+                }
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.revtree.ChangeId;
 import io.revtree.LimitExceededException;
 import io.revtree.TransactionId;
 import io.revtree.secrets.Sealing;
+import io.revtree.status.Deadline;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param expected the id of the only change that it may make, which is not stored; null for any change
  * @param leniency the violations of the tree's rules that it may have
  * @param sealing the secrets that it has sealed so far
+ * @param deadline when the commit is taken back unless it is confirmed; null for never
  */
 public record CommitInfo(
         TransactionId transaction,
@@ -23,7 +25,8 @@ public record CommitInfo(
         String message,
         @Nullable ChangeId expected,
         Leniency leniency,
-        Sealing sealing) {
+        Sealing sealing,
+        @Nullable Deadline deadline) {
 
     /** The violations that a commit may have, from the fewest to the most. */
     public enum Leniency {
@@ -46,12 +49,17 @@ public record CommitInfo(
 
     /** Describes a commit that may make any change. */
     public CommitInfo(TransactionId transaction, String author, String message) {
-        this(transaction, author, message, null, Leniency.NONE, new Sealing(null));
+        this(transaction, author, message, null, Leniency.NONE, new Sealing(null), null);
     }
 
     /** Returns the same description with another transaction. */
     public CommitInfo in(TransactionId other) {
-        return new CommitInfo(other, author, message, expected, leniency, sealing);
+        return new CommitInfo(other, author, message, expected, leniency, sealing, deadline);
+    }
+
+    /** Returns the same description with another message. */
+    public CommitInfo saying(String other) {
+        return new CommitInfo(transaction, author, other, expected, leniency, sealing, deadline);
     }
 
     /**

@@ -67,6 +67,12 @@ public record CommitObject(
     /** First half of the transaction of each upgrade of the schema: "~upgrade" in ASCII. */
     private static final long UPGRADE_MARK = 0x7e75706772616465L;
 
+    /** First half of the transaction of each commit that takes an unconfirmed one back: "~takebak" in ASCII. */
+    private static final long TAKE_BACK_MARK = 0x7e74616b6562616bL;
+
+    /** Random bits of such a transaction, below the sequence of the commit that is taken back. */
+    private static final int TAKE_BACK_RANDOM_BITS = 24;
+
     /**
      * Link to a distant first-parent ancestor.
      *
@@ -142,6 +148,17 @@ public record CommitObject(
     /** Returns a new transaction for a commit that changes only the schema. */
     public static TransactionId upgradeTransaction() {
         return new TransactionId(UPGRADE_MARK, TransactionId.random().low());
+    }
+
+    /** Returns the sequence of the first-parent ancestor that this commit takes back for want of confirmation; 0 for none. */
+    public long takesBack() {
+        return transaction.high() == TAKE_BACK_MARK ? transaction.low() >>> TAKE_BACK_RANDOM_BITS : 0;
+    }
+
+    /** Returns a new transaction for a commit that takes this one back. */
+    public TransactionId takeBackTransaction() {
+        long random = TransactionId.random().low() >>> (Long.SIZE - TAKE_BACK_RANDOM_BITS);
+        return new TransactionId(TAKE_BACK_MARK, sequence << TAKE_BACK_RANDOM_BITS | random);
     }
 
     /** Returns the commit as the public API shows it. */

@@ -159,6 +159,18 @@ public final class RefSnapshot {
         return named;
     }
 
+    /** Returns the commits that side tags keep together with all later commits of their branches. */
+    public Set<BlobId> heldSince() {
+        Map<String, BlobId> named = tags();
+        named.keySet().removeIf(ref -> !SideRefs.isSide(ref) || !ref.endsWith(SideRefs.SINCE));
+        return new LinkedHashSet<>(named.values());
+    }
+
+    /** Returns the heads of the deleted branches that can be brought back. */
+    public Set<BlobId> deletedHeads() {
+        return expiringCommits(each -> !each.branch().isEmpty());
+    }
+
     /** Returns the commits that tags name. */
     public Set<BlobId> tagged() {
         return new LinkedHashSet<>(tags().values());

@@ -14,6 +14,15 @@ public final class SideRefs {
     /** Beginning of the name of the side branch of a reconciler. */
     public static final String RECONCILER = "~reconciler/";
 
+    /** Name of the side branch with the deadlines of commits. */
+    public static final String DEADLINES = "~deadlines";
+
+    /** Beginning of the names of the tags that hold commits for deadlines. */
+    public static final String DEADLINE_TAGS = "~deadline/";
+
+    /** End of the name of a side tag that keeps the later commits of a branch too. */
+    public static final String SINCE = "/since";
+
     /** Prefix of the refs of leases, which lead to no object. */
     public static final String LEASES = "leases/";
 

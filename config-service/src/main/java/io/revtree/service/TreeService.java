@@ -14,6 +14,7 @@ import io.revtree.json.JsonCodec;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
+import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.SortedMap;
@@ -117,6 +118,13 @@ public interface TreeService {
      * @return the reconcilers; at a server, the author of a pause is the caller
      */
     Reconcilers reconcilers();
+
+    /**
+     * Returns the commits that wait for a confirmation.
+     *
+     * @return the means to list, confirm and take back, for this caller
+     */
+    Confirmations confirmations();
 
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);

@@ -22,6 +22,7 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreException;
@@ -253,6 +254,11 @@ public final class ServerClient implements TreeService, AutoCloseable {
     @Override
     public Feed feed(@Nullable String name, String pattern) {
         return new RemoteFeed(this, connection, answers, head(name), pattern);
+    }
+
+    @Override
+    public Confirmations confirmations() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

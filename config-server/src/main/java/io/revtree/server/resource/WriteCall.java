@@ -90,7 +90,8 @@ final class WriteCall {
                 parameters.changesMax(),
                 parameters.text("result"),
                 parameters.flag("ignore_rules"),
-                parameters.flag("keep_violations"));
+                parameters.flag("keep_violations"),
+                null);
         call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();

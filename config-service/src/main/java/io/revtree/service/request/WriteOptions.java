@@ -1,6 +1,7 @@
 package io.revtree.service.request;
 
 import io.revtree.ChangeId;
+import io.revtree.status.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     with a base can have one
  * @param ignoresRules whether the rules of the tree refuse nothing. A server allows this to admins only
  * @param keepsViolations whether changed rules are accepted although the data violates them. A server allows this to admins only
+ * @param deadline when the commit is taken back unless it is confirmed; null for never
  */
 public record WriteOptions(
         @Nullable String message,
@@ -24,7 +26,8 @@ public record WriteOptions(
         int changesMax,
         @Nullable String result,
         boolean ignoresRules,
-        boolean keepsViolations) {
+        boolean keepsViolations,
+        @Nullable Deadline deadline) {
 
     /**
      * Creates the options of a write that the rules of the tree bind.
@@ -43,7 +46,7 @@ public record WriteOptions(
             Choices choices,
             int changesMax,
             @Nullable String result) {
-        this(message, isDryRun, expect, choices, changesMax, result, false, false);
+        this(message, isDryRun, expect, choices, changesMax, result, false, false, null);
     }
 
     /**
@@ -54,6 +57,17 @@ public record WriteOptions(
      * @return the changed options
      */
     public WriteOptions waiving(boolean ignoring, boolean keeping) {
-        return new WriteOptions(message, isDryRun, expect, choices, changesMax, result, ignoring, keeping);
+        return new WriteOptions(message, isDryRun, expect, choices, changesMax, result, ignoring, keeping, deadline);
+    }
+
+    /**
+     * Returns these options with a deadline.
+     *
+     * @param within the deadline, or null for none
+     * @return the new options
+     */
+    public WriteOptions confirming(@Nullable Deadline within) {
+        return new WriteOptions(
+                message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, within);
     }
 }

@@ -24,6 +24,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.NodeValues;
+import io.revtree.status.Deadline;
 import io.revtree.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -105,6 +106,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
         all = message == null ? all : all.message(message);
         all = options.ignoresRules() ? all.ignoreRules() : all;
         all = options.keepsViolations() ? all.keepViolations() : all;
+        Deadline deadline = options.deadline();
+        all = deadline == null ? all : all.deadline(deadline);
         return expected == null ? all : all.expect(expected);
     }
 

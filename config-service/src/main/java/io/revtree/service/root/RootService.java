@@ -25,6 +25,7 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.SortedMap;
@@ -201,6 +202,11 @@ public final class RootService implements TreeService {
     @Override
     public Reconcilers reconcilers() {
         return root.reconcilers();
+    }
+
+    @Override
+    public Confirmations confirmations() {
+        return right.caller().isEmpty() ? root.confirmations() : root.confirmations(right.caller());
     }
 
     @Override

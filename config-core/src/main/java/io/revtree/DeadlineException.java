@@ -1,0 +1,23 @@
+package io.revtree;
+
+/** Thrown when a commit has no deadline, cannot get one, or was decided otherwise than a request asks. */
+public final class DeadlineException extends ConfigException {
+    private static final long serialVersionUID = 1L;
+
+    private final FaultKind kind;
+
+    /**
+     * Creates the exception.
+     *
+     * @param kind what {@link FaultKind#of} returns for it
+     * @param problem what was wrong, and what to do
+     */
+    public DeadlineException(FaultKind kind, String problem) {
+        super(null, problem);
+        this.kind = kind;
+    }
+
+    FaultKind kind() {
+        return kind;
+    }
+}
