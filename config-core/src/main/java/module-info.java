@@ -10,6 +10,7 @@ module io.revtree {
     requires static transitive org.jspecify;
 
     exports io.revtree;
+    exports io.revtree.folder;
     exports io.revtree.options;
     exports io.revtree.spi;
     exports io.revtree.status;

@@ -5,9 +5,12 @@ import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import java.util.function.IntConsumer;
 
 /** The newest state of a branch when it was asked for. A front end reads a request by its schema, and then writes. */
 public interface TreeHead extends TreeState {
@@ -27,6 +30,29 @@ public interface TreeHead extends TreeState {
      * @throws RequestException if the request makes no sense, or one of its conditions does not hold
      */
     Outcome write(Write write, WriteOptions options);
+
+    /**
+     * Merges the files of a folder into the branch, as one commit. A dry run is its plan. In a conflict, the tree is "ours" and the
+     * files are "theirs". An expected change that this folder has made already is no fault: the outcome is UNCHANGED, and the report
+     * names the commit.
+     *
+     * @param progress receives the number of files that were compared so far
+     * @throws MergeConflictException if conflicts are left undecided; a dry run returns them instead
+     * @throws RuleViolationException if checks refuse the commit; a dry run returns the violations instead
+     * @throws UnexpectedChangeException if the change is not the expected one
+     * @throws io.revtree.ConfigException if a file does not fit the patterns or has a plain secret, or if a value differs and there
+     *     is no base
+     */
+    FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress);
+
+    /**
+     * Keeps the commit of this state from prunes, as the base of a folder that was exported from it, until the folder is applied or
+     * exported again.
+     *
+     * @param folder the name of the folder
+     * @return whether the commit is kept; false at a server, and in a tree of format version 1
+     */
+    boolean keepExport(String folder);
 
     /**
      * Seals a value for one field with the key of the branch, and commits nothing. The node need not exist.

@@ -3,10 +3,14 @@ package io.revtree.cli.client;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.revtree.FieldPath;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
+import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import java.util.function.IntConsumer;
 
 /** The newest state of a served branch, and the writes to that branch. Thread-safe. */
 final class RemoteHead extends RemoteState implements TreeHead {
@@ -30,6 +34,16 @@ final class RemoteHead extends RemoteState implements TreeHead {
     public Outcome write(Write write, WriteOptions options) {
         return connection.json(
                 requests.of(write, options, branch), answer -> answers.outcome(answer, options.changesMax()));
+    }
+
+    @Override
+    public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean keepExport(String folder) {
+        return false;
     }
 
     @Override

@@ -15,8 +15,11 @@ import io.revtree.Conflict;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
@@ -30,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +53,16 @@ final class BranchHead extends SnapshotState implements TreeHead {
     @Override
     public String branch() {
         return branch.name();
+    }
+
+    @Override
+    public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean keepExport(String folder) {
+        return false;
     }
 
     @Override
