@@ -7,6 +7,7 @@ import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.Violation;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.status.DeadlineStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param changeId the id of the change of a dry run; null for other writes, and while there are conflicts
  * @param undone the commit that an undo takes back; null for other writes
  * @param result the node that {@link WriteOptions#result()} names, as a dry run would leave it; null if it would be absent
+ * @param deadline the state of the commit's {@link WriteOptions#deadline() deadline}; null if the commit does not wait for a confirmation
  */
 public record Outcome(
         Kind kind,
@@ -32,11 +34,12 @@ public record Outcome(
         long violationCount,
         @Nullable ChangeId changeId,
         @Nullable Commit undone,
-        @Nullable Message result) {
+        @Nullable Message result,
+        @Nullable DeadlineStatus deadline) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED =
-            new Outcome(Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null);
+            new Outcome(Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null, null);
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -50,7 +53,7 @@ public record Outcome(
 
     /** Returns the outcome of a write that has moved its branch. */
     public static Outcome committed(Commit commit, FirstChanges changes) {
-        return new Outcome(Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null);
+        return new Outcome(Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null, null);
     }
 
     /** Returns the outcome of a dry run, with at most so many of its changes. */
@@ -64,16 +67,25 @@ public record Outcome(
                 preview.violationCount(),
                 preview.changeId(),
                 null,
+                null,
                 null);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit takenBack) {
-        return new Outcome(kind, commit, changes, conflicts, violations, violationCount, changeId, takenBack, result);
+        return new Outcome(
+                kind, commit, changes, conflicts, violations, violationCount, changeId, takenBack, result, deadline);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
-        return new Outcome(kind, commit, changes, conflicts, violations, violationCount, changeId, undone, node);
+        return new Outcome(
+                kind, commit, changes, conflicts, violations, violationCount, changeId, undone, node, deadline);
+    }
+
+    /** Returns this outcome with the state of its commit's deadline. */
+    public Outcome waiting(@Nullable DeadlineStatus status) {
+        return new Outcome(
+                kind, commit, changes, conflicts, violations, violationCount, changeId, undone, result, status);
     }
 }

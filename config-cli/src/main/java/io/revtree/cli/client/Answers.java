@@ -229,6 +229,9 @@ record Answers(Schemas schemas) {
                 all.violationCount(),
                 all.changeId(),
                 answer.has("undone") ? commit(member(answer, "undone")) : null,
-                nodeOrNull(answer, "result"));
+                nodeOrNull(answer, "result"),
+                answer.has("deadline")
+                        ? RemoteConfirmations.read(member(answer, "deadline").getAsJsonObject())
+                        : null);
     }
 }

@@ -258,7 +258,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public Confirmations confirmations() {
-        throw new UnsupportedOperationException();
+        return new RemoteConfirmations(checked());
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -26,11 +27,14 @@ record WriteRequests(JsonCodec codec) {
 
     ApiRequest of(Write write, WriteOptions options, String branch) {
         Choices choices = options.choices();
+        Deadline deadline = options.deadline();
         return route(write)
                 .with("branch", branch)
                 .flag("dry_run", options.isDryRun())
                 .flag("ignore_rules", options.ignoresRules())
                 .flag("keep_violations", options.keepsViolations())
+                .with("confirm_within", deadline == null ? null : RemoteConfirmations.parameter(deadline.within()))
+                .with("confirm_when_applied", deadline == null ? null : deadline.reconciler())
                 .with("expect", options.expect())
                 // The refusal of an unexpected change has all that the commit would change.
                 .with("changes", options.expect() == null ? options.changesMax() : Integer.MAX_VALUE)

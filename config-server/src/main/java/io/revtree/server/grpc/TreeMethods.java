@@ -21,8 +21,10 @@ import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitRequest;
+import io.revtree.v1.TreeProtos.DeadlineRequest;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
 import io.revtree.v1.TreeProtos.DiffRequest;
+import io.revtree.v1.TreeProtos.ExtendRequest;
 import io.revtree.v1.TreeProtos.FindRequest;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.GetSchemaRequest;
@@ -34,6 +36,7 @@ import io.revtree.v1.TreeProtos.ListReferencesRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.ListRequest;
 import io.revtree.v1.TreeProtos.ListTargetsRequest;
+import io.revtree.v1.TreeProtos.ListUnconfirmedRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
 import io.revtree.v1.TreeProtos.ReconcilerRequest;
@@ -58,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of the methods of {@code revtree.v1.Tree}. A new method is an {@code rpc} in {@code tree.proto}, a line here,
- * and a translation in {@link Reads}, {@link Writes} or {@link ReconcilerCalls}.
+ * and a translation in {@link Reads}, {@link Writes}, {@link DeadlineCalls} or {@link ReconcilerCalls}.
  */
 final class TreeMethods {
 
@@ -89,6 +92,14 @@ final class TreeMethods {
                 write("Merge", MergeRequest.getDefaultInstance(), Writes::merge),
                 write("Revert", MergeRequest.getDefaultInstance(), Writes::revert),
                 write("CherryPick", MergeRequest.getDefaultInstance(), Writes::cherryPick),
+                read(
+                        "ListUnconfirmed",
+                        ListUnconfirmedRequest.getDefaultInstance(),
+                        (tree, request) -> DeadlineCalls.list(tree)),
+                read("GetDeadline", DeadlineRequest.getDefaultInstance(), DeadlineCalls::status),
+                write("Confirm", DeadlineRequest.getDefaultInstance(), DeadlineCalls::confirm),
+                write("Extend", ExtendRequest.getDefaultInstance(), DeadlineCalls::extend),
+                write("Rollback", DeadlineRequest.getDefaultInstance(), DeadlineCalls::rollback),
                 write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
                 write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),

@@ -5,6 +5,7 @@ import static io.revtree.server.message.Fields.required;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Duration;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -27,6 +28,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.NodeValues;
+import io.revtree.status.Deadline;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
@@ -41,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Translations of the methods that write. */
 final class Writes {
@@ -50,7 +53,9 @@ final class Writes {
     static CommitResult commit(Exchange call, CommitRequest request) {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), false);
+                .waiving(request.getIgnoreRules(), false)
+                .confirming(deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
         return write(call, request.getBranch(), head -> new MessageEdits(head).read(request), options);
     }
 
@@ -59,7 +64,9 @@ final class Writes {
                 required("path", request.getPath()), required("rev", request.getRev()), optional(request.getBase()));
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), false);
+                .waiving(request.getIgnoreRules(), false)
+                .confirming(deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
         return write(call, request.getBranch(), head -> restore, options);
     }
 
@@ -68,7 +75,9 @@ final class Writes {
         Write undo = new Write.Undo(required("path", request.getPath()), field);
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), false);
+                .waiving(request.getIgnoreRules(), false)
+                .confirming(deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
         return write(call, request.getBranch(), head -> undo, options);
     }
 
@@ -88,7 +97,9 @@ final class Writes {
         Write write = ofRevision.apply(required("rev", request.getRev()));
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), request.getKeepViolations());
+                .waiving(request.getIgnoreRules(), request.getKeepViolations())
+                .confirming(deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
         return write(call, request.getBranch(), head -> write, options);
     }
 
@@ -97,6 +108,11 @@ final class Writes {
         call.caller().requireRoleFor(options);
         TreeHead head = call.head(branch);
         return TreeMessages.result(head.write(write.apply(head), options));
+    }
+
+    private static @Nullable Deadline deadline(boolean hasTime, Duration within, String reconciler) {
+        return WriteOptions.deadlineOf(
+                hasTime ? Fields.duration("confirm_within", within) : null, optional(reconciler));
     }
 
     private static Choices choices(List<String> take, String onto) {

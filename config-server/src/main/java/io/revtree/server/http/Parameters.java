@@ -3,8 +3,10 @@ package io.revtree.server.http;
 import io.revtree.FaultKind;
 import io.revtree.PageRequest;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.request.TimeText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,6 +114,20 @@ public final class Parameters {
             throw new HttpFault(400, FaultKind.INVALID, "the parameter " + name + " is not a number: " + value, e);
         }
         throw HttpFault.badRequest("the parameter " + name + " is " + min + " to " + max + ", not " + value);
+    }
+
+    /** Returns the time that a parameter gives, such as {@code 10m}; null if it is not given. */
+    public @Nullable Duration duration(String name) {
+        String value = text(name);
+        try {
+            return value == null ? null : TimeText.duration(value);
+        } catch (NumberFormatException e) {
+            throw new HttpFault(
+                    400,
+                    FaultKind.INVALID,
+                    "the parameter " + name + " is a time such as 90s, 10m or 2h, not '" + value + "'",
+                    e);
+        }
     }
 
     /** Returns the levels of children that {@code depth} asks for: 0 by default, -1 for {@code all}. */

@@ -2,6 +2,7 @@ package io.revtree.server.message;
 
 import com.google.protobuf.Message;
 import io.revtree.service.request.RequestException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ public final class Fields {
 
     private static final int ITEMS = 100;
     private static final int ITEMS_MAX = 1_000;
+
+    /** The bound of {@code google.protobuf.Duration}: 10,000 years. */
+    private static final long SECONDS_MAX = 315_576_000_000L;
 
     private Fields() {}
 
@@ -30,6 +34,14 @@ public final class Fields {
             throw RequestException.malformed("the field depth is a number of levels, or -1 for all, not " + depth);
         }
         return depth;
+    }
+
+    /** Returns the time in a field. */
+    public static Duration duration(String name, com.google.protobuf.Duration time) {
+        if (time.getSeconds() < -SECONDS_MAX || time.getSeconds() > SECONDS_MAX) {
+            throw RequestException.malformed("the field " + name + " is not a valid duration; give at most a day");
+        }
+        return Duration.ofSeconds(time.getSeconds(), time.getNanos());
     }
 
     /** Returns how many items a page has. */

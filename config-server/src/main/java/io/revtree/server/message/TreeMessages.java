@@ -1,6 +1,7 @@
 package io.revtree.server.message;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import io.revtree.Commit;
@@ -15,6 +16,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.WatchEvent;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.v1.TreeProtos;
 import java.time.Instant;
 import java.util.List;
@@ -74,8 +76,31 @@ public final class TreeMessages {
                 .setViolationCount(outcome.violationCount());
         conflicts(outcome.conflicts()).forEach(result::addConflicts);
         outcome.violations().forEach(violation -> result.addViolations(violation(violation)));
+        DeadlineStatus deadline = outcome.deadline();
+        if (deadline != null) {
+            result.setDeadline(deadline(deadline));
+        }
         Commit undone = outcome.undone();
         return (undone == null ? result : result.setUndone(commit(undone))).build();
+    }
+
+    public static TreeProtos.DeadlineInfo deadline(DeadlineStatus status) {
+        return TreeProtos.DeadlineInfo.newBuilder()
+                .setCommit(status.commit().toString())
+                .setBranch(status.branch())
+                .setAuthor(status.author())
+                .setSubject(status.subject())
+                .setState(status.state().name())
+                .setDeadline(time(status.deadline()))
+                .setLeft(Duration.newBuilder()
+                        .setSeconds(status.left().toSeconds())
+                        .setNanos(status.left().toNanosPart()))
+                .setOverdue(status.isOverdue())
+                .setReconciler(Objects.toString(status.reconciler(), ""))
+                .setReason(Objects.toString(status.reason(), ""))
+                .setResult(Objects.toString(status.result(), ""))
+                .setProblem(Objects.toString(status.problem(), ""))
+                .build();
     }
 
     public static TreeProtos.WatchEvent event(WatchEvent event) {

@@ -91,7 +91,8 @@ final class WriteCall {
                 parameters.text("result"),
                 parameters.flag("ignore_rules"),
                 parameters.flag("keep_violations"),
-                null);
+                WriteOptions.deadlineOf(
+                        parameters.duration("confirm_within"), parameters.text("confirm_when_applied")));
         call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();

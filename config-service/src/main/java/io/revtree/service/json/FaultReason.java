@@ -4,6 +4,7 @@ import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigException;
 import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
+import io.revtree.DeadlineException;
 import io.revtree.DuplicateKeyException;
 import io.revtree.FaultKind;
 import io.revtree.InvalidNameException;
@@ -65,8 +66,11 @@ public enum FaultReason {
                     ? new CorruptObjectException(problem)
                     : new CorruptObjectException(path, new CorruptObjectException(problem))),
 
-    NO_SUCH_RECONCILER_OR_TARGET(FaultKind.NOT_FOUND),
-    RECONCILER_CONFLICT(FaultKind.CONFLICT),
+    NO_SUCH_RECONCILER_OR_TARGET(ReconcilerException.class, FaultKind.NOT_FOUND, ReconcilerException::new),
+    RECONCILER_CONFLICT(ReconcilerException.class, FaultKind.CONFLICT, ReconcilerException::new),
+    NO_DEADLINE(DeadlineException.class, FaultKind.NOT_FOUND, DeadlineException::new),
+    DEADLINE_CONFLICT(DeadlineException.class, FaultKind.CONFLICT, DeadlineException::new),
+    INVALID_DEADLINE(DeadlineException.class, FaultKind.INVALID, DeadlineException::new),
 
     // These have further members.
     CONFLICTS(MergeConflictException.class),
@@ -85,9 +89,12 @@ public enum FaultReason {
         this.create = (path, problem) -> new RequestException(reason, problem);
     }
 
-    FaultReason(FaultKind ofReconciler) {
-        this.test = fault -> fault instanceof ReconcilerException && FaultKind.of(fault) == ofReconciler;
-        this.create = (path, problem) -> new ReconcilerException(ofReconciler, problem);
+    FaultReason(
+            Class<? extends ConfigException> type,
+            FaultKind kind,
+            BiFunction<FaultKind, String, ConfigException> create) {
+        this.test = fault -> type.isInstance(fault) && FaultKind.of(fault) == kind;
+        this.create = (path, problem) -> create.apply(kind, problem);
     }
 
     FaultReason(Class<? extends ConfigException> type, BiFunction<String, String, ConfigException> create) {

@@ -15,6 +15,7 @@ import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.TreeService;
+import io.revtree.status.DeadlineStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -127,6 +128,10 @@ public final class TreeJson {
             commit(out.name("undone"), undone);
         }
         member(out, "result", outcome.result());
+        DeadlineStatus deadline = outcome.deadline();
+        if (deadline != null) {
+            DeadlineJson.status(out.name("deadline"), deadline);
+        }
     }
 
     /** Writes the member {@code change_id}, unless the id is null. */

@@ -2,6 +2,7 @@ package io.revtree.service.request;
 
 import io.revtree.ChangeId;
 import io.revtree.status.Deadline;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,5 +70,21 @@ public record WriteOptions(
     public WriteOptions confirming(@Nullable Deadline within) {
         return new WriteOptions(
                 message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, within);
+    }
+
+    /**
+     * Returns the deadline that the two parameters of a request ask for.
+     *
+     * @param within the value of {@code confirm_within}, or null
+     * @param reconciler the value of {@code confirm_when_applied}, or null
+     * @return the deadline; null if neither is given
+     * @throws RequestException if only the reconciler is given
+     * @throws IllegalArgumentException if the time is too short or too long
+     */
+    public static @Nullable Deadline deadlineOf(@Nullable Duration within, @Nullable String reconciler) {
+        if (within == null && reconciler != null) {
+            throw RequestException.malformed("confirm_when_applied needs a deadline; give confirm_within too");
+        }
+        return within == null ? null : new Deadline(within, reconciler);
     }
 }

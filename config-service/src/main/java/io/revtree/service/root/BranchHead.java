@@ -2,6 +2,7 @@ package io.revtree.service.root;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ChangeId;
+import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
@@ -12,6 +13,8 @@ import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
@@ -28,6 +31,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.NodeValues;
 import io.revtree.status.Deadline;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -163,7 +167,38 @@ final class BranchHead extends SnapshotState implements TreeHead {
         CommitOutcome outcome = commit.submit();
         return outcome.kind() == CommitOutcome.Kind.UNCHANGED
                 ? Outcome.UNCHANGED
-                : Outcome.committed(outcome.commit(), landedChanges(outcome, options.changesMax()));
+                : Outcome.committed(outcome.commit(), landedChanges(outcome, options.changesMax()))
+                        .waiting(landedDeadline(outcome.commit(), options.deadline()));
+    }
+
+    /**
+     * Returns the state of a landed commit's deadline; null if it has none. If the state is unreadable, the commit is said to wait as it
+     * was asked to, so that it appears neither to fail nor to stay.
+     */
+    private @Nullable DeadlineStatus landedDeadline(Commit commit, @Nullable Deadline asked) {
+        if (asked == null) {
+            return null;
+        }
+        try {
+            return root.confirmations().status(commit.id().toString());
+        } catch (ConfigException | StoreException e) {
+            if (e instanceof DeadlineException && FaultKind.of(e) == FaultKind.NOT_FOUND) {
+                return null; // a merge that changes nothing
+            }
+            LOG.warn("commit {} has landed, but its deadline cannot be read: {}", commit.id(), e.getMessage());
+            return new DeadlineStatus(
+                    commit.id(),
+                    branch(),
+                    commit.author(),
+                    commit.message().lines().findFirst().orElse(""),
+                    DeadlineStatus.State.WAITING,
+                    commit.time().plus(asked.within()),
+                    asked.within(),
+                    asked.reconciler(),
+                    null,
+                    null,
+                    null);
+        }
     }
 
     /** Returns the changes of a landed commit; none if they are unreadable, so that it does not appear to fail. */
