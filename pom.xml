@@ -111,6 +111,7 @@
     <version.assertj>3.27.7</version.assertj>
     <version.japicmp>0.27.0</version.japicmp>
     <version.jazzer>0.30.0</version.jazzer>
+    <version.json-schema-validator>2.0.8</version.json-schema-validator>
     <version.jmh>1.37</version.jmh>
     <version.jqwik>1.10.1</version.jqwik>
     <version.junit>6.1.3</version.junit>
@@ -466,6 +467,11 @@
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>${version.snakeyaml}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${version.json-schema-validator}</version>
       </dependency>
       <dependency>
         <groupId>com.flipkart.zjsonpatch</groupId>

@@ -314,6 +314,17 @@ public final class JsonCodec {
     }
 
     /**
+     * Returns a JSON Schema (draft-07) for editors. It accepts all that this codec writes, if the secrets are sealed.
+     *
+     * @param type the type of the message that a file holds
+     * @param elsewhere the fields that must not stand in the file, each by the proto names that lead to it from that type
+     * @return the schema, which refers to no other document
+     */
+    public JsonObject jsonSchema(Descriptor type, Collection<List<String>> elsewhere) {
+        return new JsonSchema(types.apply(type), secrets.apply(type)).of(type, elsewhere);
+    }
+
+    /**
      * Parses a text without reading it as a message.
      *
      * @param source the text
