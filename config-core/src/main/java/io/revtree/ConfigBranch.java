@@ -340,7 +340,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public PreparedCommit prepareUpgradeSchema(String message) {
         checkOpen();
-        return writer.schemaUpgrade(message, () -> ledgers.followSchema(name()));
+        return writer.schemaUpgrade(message, () -> ledgers.follow(name()));
     }
 
     /**

@@ -18,8 +18,10 @@ public final class Agenda {
      * @param nextTry the end of its backoff; null for none, as after a change or a retry
      * @param openLease the number of the lease under which a call is open; 0 for none
      * @param openTimeout the time-out of that call
+     * @param isUrgent whether it is due because a commit was taken back, so that no brake holds it
      */
-    public record Entry(boolean hasFailed, @Nullable Instant nextTry, long openLease, Duration openTimeout) {}
+    public record Entry(
+            boolean hasFailed, @Nullable Instant nextTry, long openLease, Duration openTimeout, boolean isUrgent) {}
 
     private final Records records;
     private final CommitState head;
@@ -40,6 +42,11 @@ public final class Agenda {
 
     public boolean isPaused() {
         return records.header().getPause() != Header.Pause.NONE;
+    }
+
+    /** Returns whether urgent targets may be called, as they may during the pause of a brake. */
+    public boolean passesUrgent() {
+        return records.passesUrgent();
     }
 
     /** Returns why the reconciler is paused; null if it is not. */
@@ -63,6 +70,7 @@ public final class Agenda {
                 !row.getError().isEmpty(),
                 row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
                 row.getOpen().getLease(),
-                Duration.ofMillis(row.getOpen().getTimeoutMillis()));
+                Duration.ofMillis(row.getOpen().getTimeoutMillis()),
+                Records.isUrgent(row));
     }
 }

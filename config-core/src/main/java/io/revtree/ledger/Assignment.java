@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
 public final class Assignment {
 
-    private static final int READS_MAX = 10_000;
+    static final int READS_MAX = 10_000;
 
     /** Largest target, so that its record fits into one node. */
     private static final int BYTES_MAX = 24 << 20;

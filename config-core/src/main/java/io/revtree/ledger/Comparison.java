@@ -13,10 +13,7 @@ import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
-import io.revtree.tree.TreeDiff;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,38 +79,61 @@ final class Comparison {
             return;
         }
         if (!continues) {
-            records.pending()
-                    .forEach(row -> records.putPending(
-                            Records.path(row), row.toBuilder().setSince(0)));
+            records.forgetSequences();
         }
         boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
-        Set<String> affected = keepsSchema ? affected(pattern, known) : null;
+        Set<String> affected = keepsSchema ? affected(known) : null;
         if (affected == null) {
             compareAll(pattern, keepsSchema);
         } else {
             compareSome(List.copyOf(affected));
         }
+        if (continues && records.pending().findAny().isPresent()) {
+            timeline.takeBacksAfter(cursor.getSequence()).forEach(this::hurry);
+        }
         records.header().setCursor(next);
     }
 
+    /** Frees the targets from the brakes that a commit made due by taking another one back. */
+    private void hurry(Step takeBack) {
+        try {
+            for (String path : takeBack.madeDue(records, reader -> true)) {
+                Pending old = records.pending(path);
+                if (old != null && !old.getDrifted()) {
+                    Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
+                    records.putPending(
+                            path,
+                            pending.setTakeBack(takeBack.sequence())
+                                    .setCountsAsRemoval(old.getCountsAsRemoval() && !takeBack.removes(path)));
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The targets are due all the same.
+        }
+    }
+
+    /** Does the same for a target whose call has ended, for only now are its reads known. */
+    void hurry(Pending.Builder pending, String path, @Nullable ResultOrBuilder call, long firstAfter) {
+        try {
+            for (Step takeBack : firstAfter == 0 ? List.<Step>of() : timeline.takeBacksAfter(firstAfter - 1)) {
+                if (takeBack.changes(path, call)) {
+                    pending.setTakeBack(takeBack.sequence());
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The target is due all the same.
+        }
+    }
+
     /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */
-    private @Nullable Set<String> affected(TargetPattern pattern, Function<BlobId, @Nullable CommitState> known) {
+    private @Nullable Set<String> affected(Function<BlobId, @Nullable CommitState> known) {
         try {
             BlobId id = BlobId.of(cursor.getCommit().toByteArray(), 0);
             CommitState before = known.apply(id);
             if (before == null || before.tree().context() != head.tree().context()) {
                 before = head.ancestor(repository, repository.commits().read(id));
             }
-            Set<String> targets = new LinkedHashSet<>(); // mostly in the order of their records, which share chunks
-            pattern.differing(before.tree(), head.tree(), targets::add);
-            Set<Read> reads = new HashSet<>();
-            TreeDiff.between(before.tree(), head.tree(), ReadScope.ofRoot(records, reads::add));
-            for (Read read : reads) {
-                if (!before.digest(read).equals(head.digest(read))) {
-                    records.readersOf(read).forEach(targets::add);
-                }
-            }
-            return targets;
+            return new Step(before, head).affected(records);
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return null;
         }
@@ -151,7 +171,7 @@ final class Comparison {
             compare(path, digest == null ? Read.ABSENT : digest, result);
             if (!keepsSchema) {
                 resealer.sealCopy(path, result, records.pending(path) == null);
-                records.putResult(path, result);
+                records.replaceResult(result);
             }
         });
         digests.forEach((path, digest) -> compare(path, digest, null));

@@ -50,7 +50,7 @@ public final class LedgerEdit {
         return header.getLease();
     }
 
-    /** Pauses the reconciler if too many targets have failed, or are about to be removed; returns whether calls may begin. */
+    /** Pauses the reconciler if too many targets have failed, or are about to be removed; returns whether it is not paused. */
     public boolean passesBrakes(long failuresMax, boolean allowsMassRemoval) {
         if (header.getPause() != Header.Pause.NONE) {
             return false;
@@ -64,17 +64,21 @@ public final class LedgerEdit {
         return header.getPause() == Header.Pause.NONE;
     }
 
-    /** Records that calls begin for those of some targets that are still due. */
+    /** Records that calls begin for those of some targets that are still due, and that no pause holds. */
     public List<Assignment> begin(List<String> paths, Duration timeout) {
         comparison.readAhead(paths);
         List<Assignment> begun = new ArrayList<>();
         for (String path : paths) {
             Pending pending = records.pending(path);
-            if (pending != null && !pending.getWaits()) {
+            if (pending != null && !pending.getWaits() && !isHeld(pending)) {
                 begun.add(begin(path, pending, timeout));
             }
         }
         return begun;
+    }
+
+    private boolean isHeld(Pending pending) {
+        return header.getPause() != Header.Pause.NONE && !(Records.isUrgent(pending) && records.passesUrgent());
     }
 
     private Assignment begin(String path, Pending old, Duration timeout) {
@@ -117,10 +121,16 @@ public final class LedgerEdit {
         if (result != null && hasOtherSchema(call)) {
             comparison.resealer().sealCopy(path, result, isSame);
         }
-        records.putResult(path, result);
+        records.putResult(path, result, firstAfter(call));
 
         Pending.Builder pending =
                 Pending.newBuilder().setRemoved(old.getRemoved()).setCountsAsRemoval(old.getCountsAsRemoval());
+        if (old.getOpen().getAgain() || old.getTakeBack() >= firstAfter(call)) {
+            pending.setTakeBack(old.getTakeBack());
+        }
+        if (!isSame) {
+            comparison.hurry(pending, path, result, firstAfter(call));
+        }
         if (old.getOpen().getAgain()) {
             pending.setUncertain(true).setSince(old.getSince()).setSinceTime(old.getSinceTime());
         } else if (!isSame) {
@@ -147,14 +157,20 @@ public final class LedgerEdit {
         }
         Pending.Builder pending = withError(old, call, error).clearOpen();
         pending.setCountsAsFailure(isOfDevice ? pending.getCountsAsFailure() : old.getCountsAsFailure());
-        if (old.getOpen().getAgain() || !head.isSameFor(call.path(), result)) {
+        if (backoff == null) {
+            pending.setRefusedBefore(firstAfter(call));
+        }
+        if (old.getOpen().getAgain()
+                || !head.isSameFor(call.path(), result)
+                || (old.getTakeBack() > 0 && old.getTakeBack() >= firstAfter(call))) {
+            comparison.hurry(pending, call.path(), result, firstAfter(call));
             Comparison.dueAtOnce(pending);
         } else if (backoff == null) {
             pending.setWaits(true);
         } else {
             pending.setNextTry(now + TimeUnit.MICROSECONDS.convert(backoff));
         }
-        records.putResult(call.path(), result);
+        records.putResult(call.path(), result, firstAfter(call));
         records.putPending(call.path(), pending);
     }
 

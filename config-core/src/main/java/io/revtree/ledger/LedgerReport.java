@@ -19,7 +19,10 @@ import io.revtree.store.BlobId;
 import io.revtree.tree.DetachedNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The answers for operators from the records of one reconciler, after they were compared with a head in memory. Thread-safe. */
@@ -29,6 +32,7 @@ final class LedgerReport {
     private final Records records;
     private final @Nullable CommitState head;
     private final @Nullable String problem;
+    private final Map<BlobId, Progress> progress = new ConcurrentHashMap<>();
 
     private volatile @Nullable Totals totals;
 
@@ -64,6 +68,9 @@ final class LedgerReport {
     static @Nullable String whyPaused(String name, Records records) {
         Header.Builder header = records.header();
         String resume = "revtree resume " + name;
+        if (header.getUrgent() > 0 && records.passesUrgent()) {
+            resume += "; the calls for a commit that was taken back are not held (" + header.getUrgent() + " left)";
+        }
         return switch (header.getPause()) {
             case NONE -> null;
             case OPERATOR -> "paused by " + header.getPausedBy() + "; go on with " + resume;
@@ -114,6 +121,41 @@ final class LedgerReport {
                             sums.failing.stream().filter(since -> since <= at).count());
                 })
                 .toList();
+    }
+
+    /** Returns the state of the targets that a commit made due. */
+    Progress progress(Repository repository, CommitObject commit) {
+        if (head == null || !repository.commits().isFirstParentAncestor(commit, head.commit())) {
+            return Progress.UNKNOWN;
+        }
+        Progress known = progress.get(commit.id());
+        if (known == null) {
+            Step step = new Timeline(repository, head).stepTo(commit.sequence());
+            if (step == null) {
+                return Progress.UNKNOWN;
+            }
+            known = progress(step);
+            progress.put(commit.id(), known);
+        }
+        return known;
+    }
+
+    private Progress progress(Step step) {
+        long at = step.sequence();
+        Set<String> targets = step.madeDue(
+                records, reader -> reader.getFrom() <= at && (reader.getUntil() == 0 || at < reader.getUntil()));
+        // A copy does not know what the devices have, not even those that it has no record of.
+        boolean isApplied = !targets.isEmpty() && records.header().getPause() != Header.Pause.COPY;
+        for (String path : targets) {
+            Pending row = records.pending(path);
+            if (row != null && !row.getDrifted() && row.getSince() <= at) {
+                if (row.getRefusedBefore() > at) {
+                    return new Progress(true, false, path, row.getError());
+                }
+                isApplied = false;
+            }
+        }
+        return new Progress(!targets.isEmpty(), isApplied, null, null);
     }
 
     List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {

@@ -72,25 +72,57 @@ public final class Ledgers implements Reconcilers {
         return ledger;
     }
 
-    /** Brings the records of a branch's reconcilers to a new schema, which may seal secrets anew. A failure is only logged. */
-    public void followSchema(String branch) {
-        try {
-            for (String name : names()) {
-                followSchema(branch, name);
-            }
-        } catch (RuntimeException e) {
-            LOG.warn("The records of reconcilers keep their old secrets until they run: {}", e.toString());
+    /**
+     * Checks that a reconciler can confirm the commits of a branch.
+     *
+     * @throws ReconcilerException if there is no such reconciler, or it follows another branch
+     */
+    public void checkWorksOn(String name, String branch) {
+        String own = reader(name).ledger().branch();
+        if (!own.equals(branch)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the reconciler " + name + " follows the branch " + own + ", so it never applies a commit on "
+                            + branch + "; commit on " + own + ", or confirm by hand");
         }
     }
 
-    private void followSchema(String branch, String name) {
+    /**
+     * Returns the state of the targets that a commit made due, by the newest records and the newest head. It never writes. A reconciler
+     * that was forgotten or cannot work has neither applied nor failed anything.
+     */
+    public Progress progress(String name, CommitObject commit) {
+        try {
+            return reader(name).ask((report, holder) -> report.progress(repository, commit));
+        } catch (ReconcilerException e) {
+            return Progress.UNKNOWN;
+        }
+    }
+
+    /**
+     * Brings the records of a branch's reconcilers to its head, after a commit that they must see before it can be pruned: one with a
+     * new schema, which may seal secrets anew, or one that takes another back. A failure is only logged.
+     */
+    public void follow(String branch) {
+        try {
+            for (String name : names()) {
+                follow(branch, name);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn(
+                    "The records of reconcilers, with any old secrets, stay as they are until they run: {}",
+                    e.toString());
+        }
+    }
+
+    private void follow(String branch, String name) {
         try {
             Ledger ledger = reader(name).ledger();
             if (ledger.branch().equals(branch)) {
                 Agenda unused = ledger.edit(false, edit -> {});
             }
         } catch (ConfigException e) {
-            LOG.warn("The records of the reconciler {} do not follow the schema: {}", name, e.getMessage());
+            LOG.warn("The records of the reconciler {} do not follow its branch: {}", name, e.getMessage());
         }
     }
 

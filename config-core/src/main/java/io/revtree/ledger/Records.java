@@ -5,6 +5,7 @@ import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.object.Envelope;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Node;
@@ -15,8 +16,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +69,14 @@ final class Records {
 
     boolean isRegistered() {
         return !header.getPattern().isEmpty();
+    }
+
+    /** Returns whether the pause, if there is one, lets urgent targets pass. Only that of a brake does. */
+    boolean passesUrgent() {
+        return switch (header.getPause()) {
+            case NONE, FAILURES, REMOVALS -> true;
+            case OPERATOR, COPY, UNRECOGNIZED -> false;
+        };
     }
 
     /** Lets a move of the cursor count as an edit. */
@@ -144,21 +156,67 @@ final class Records {
                 .filter(row -> path(row).startsWith(prefix));
     }
 
-    /** Sets the result of a target; null removes it. */
-    void putResult(String path, Result.@Nullable Builder result) {
+    /**
+     * Sets the result of a target; null removes it. A call may fail before it comes to the read that made it due, so the index keeps
+     * the earlier reads until a call succeeds.
+     *
+     * @param firstAfter the sequence after that of the call's commit; 0 if it is unknown
+     */
+    void putResult(String path, Result.@Nullable Builder result, long firstAfter) {
         String key = key(path);
-        Result row = result == null
-                ? null
-                : result.setKey(key).setPath(key.equals(path) ? "" : path).build();
-        Set<String> unused = readsOf(results.get(key));
-        for (String read : readsOf(row)) {
-            if (!unused.remove(read)) {
-                String entry = read + BEFORE_TARGET + key;
-                readers.put(entry, Reader.newBuilder().setKey(entry).build());
+        Result old = Objects.requireNonNullElse(results.get(key), Result.getDefaultInstance());
+        Set<String> unused = readsOf(old);
+        Set<String> dropped = new TreeSet<>(old.getDroppedList());
+        for (String read : readsOf(result)) {
+            if (dropped.remove(read)) {
+                editReader(read, key, Reader.Builder::clearUntil);
+            } else if (!unused.remove(read)) {
+                editReader(read, key, entry -> entry.setFrom(firstAfter));
             }
         }
-        unused.forEach(read -> readers.put(read + BEFORE_TARGET + key, null));
-        results.put(key, row);
+        dropped.addAll(unused);
+        if (result != null && result.getFailed() && dropped.size() <= Assignment.READS_MAX) {
+            unused.forEach(read -> editReader(read, key, entry -> entry.setUntil(Math.max(1, firstAfter))));
+            result.clearDropped().addAllDropped(dropped);
+        } else {
+            dropped.forEach(read -> readers.put(read + BEFORE_TARGET + key, null));
+        }
+        results.put(
+                key,
+                result == null
+                        ? null
+                        : result.setKey(key)
+                                .setPath(key.equals(path) ? "" : path)
+                                .build());
+    }
+
+    /** Replaces a result by one with the same reads. */
+    void replaceResult(Result.Builder result) {
+        results.put(result.getKey(), result.build());
+    }
+
+    private void editReader(String read, String target, UnaryOperator<Reader.Builder> edit) {
+        String key = read + BEFORE_TARGET + target;
+        Reader old = readers.get(key);
+        readers.put(
+                key,
+                edit.apply(old == null ? Reader.newBuilder().setKey(key) : old.toBuilder())
+                        .build());
+    }
+
+    /** Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. */
+    void forgetSequences() {
+        pending()
+                .forEach(row -> putPending(
+                        path(row),
+                        row.toBuilder().clearSince().clearRefusedBefore().clearTakeBack()));
+        readers.all()
+                .forEach(row -> readers.put(
+                        row.getKey(),
+                        row.toBuilder()
+                                .clearFrom()
+                                .setUntil(Math.min(1, row.getUntil()))
+                                .build()));
     }
 
     /** Returns the reads of the last successful call. */
@@ -166,7 +224,7 @@ final class Records {
         return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
     }
 
-    private static Set<String> readsOf(@Nullable Result row) {
+    private static Set<String> readsOf(@Nullable ResultOrBuilder row) {
         Set<String> reads = new HashSet<>();
         if (row != null) {
             row.getReadsList().stream().map(ReadDigest::getRead).forEach(reads::add);
@@ -197,7 +255,13 @@ final class Records {
                         .build();
         header.setFailures(header.getFailures() + difference(old, row, Pending::getCountsAsFailure));
         header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
+        header.setUrgent(header.getUrgent() + difference(old, row, Records::isUrgent));
         pending.put(key, row);
+    }
+
+    /** Returns whether no brake holds a target. Its removal by any other commit than the one that takes back is held as ever. */
+    static boolean isUrgent(Pending row) {
+        return row.getTakeBack() > 0 && !row.getCountsAsRemoval();
     }
 
     private static int difference(@Nullable Pending old, @Nullable Pending row, Function<Pending, Boolean> counts) {
@@ -245,10 +309,11 @@ final class Records {
         return first == null ? null : first.getKey().substring(0, first.getKey().indexOf(BEFORE_TARGET));
     }
 
-    /** Returns the paths of the targets whose last call made a read. */
-    Stream<String> readersOf(Read read) {
+    /** Returns the paths of the targets that have made a read, for some entries of the index. */
+    Stream<String> readersOf(Read read, Predicate<Reader> counts) {
         String prefix = read.text() + BEFORE_TARGET;
         return readers.range(prefix, prefix)
+                .filter(counts)
                 .map(row -> row.getKey().substring(prefix.length()))
                 .map(key -> key.contains(SHORTENED) ? path(Objects.requireNonNull(results.get(key))) : key);
     }

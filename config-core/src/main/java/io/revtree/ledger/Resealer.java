@@ -7,7 +7,6 @@ import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
-import io.revtree.ledger.Timeline.Resealing;
 import io.revtree.repository.Repository;
 import io.revtree.secrets.CopySealer;
 import io.revtree.secrets.TreeSecrets;
@@ -36,7 +35,7 @@ final class Resealer {
     /** Replaces each digest that was true before a resealing after a sequence by the one that is true after it. */
     void translateDigests(String path, Result.Builder result, long sequence) {
         try {
-            for (Resealing step : timeline.resealingsAfter(sequence)) {
+            for (Step step : timeline.resealingsAfter(sequence)) {
                 if (result.getDigest().equals(step.before().digest(path))) {
                     result.setDigest(step.after().digest(path));
                 }
@@ -50,7 +49,7 @@ final class Resealer {
         }
     }
 
-    private static void translate(List<ReadDigest.Builder> reads, Resealing step) {
+    private static void translate(List<ReadDigest.Builder> reads, Step step) {
         for (ReadDigest.Builder read : reads) {
             if (step.before().isSame(read.build())) {
                 read.setDigest(step.after().digest(new Read(read.getRead())));

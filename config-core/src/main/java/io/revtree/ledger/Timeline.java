@@ -19,13 +19,14 @@ final class Timeline {
 
     private static final int STATES_KEPT_MAX = 1_024;
 
-    /** A commit that changed nothing but the sealing of secrets, and its parent. */
-    record Resealing(CommitState before, CommitState after) {}
+    /** Most commits that are searched for those that take others back. Their keeper notes them in the records anyway. */
+    private static final int SEARCHED_MAX = 10_000;
 
     private final Repository repository;
     private final CommitState head;
     private final Map<Long, Optional<CommitState>> states = new HashMap<>();
-    private final Map<Long, List<Resealing>> resealings = new HashMap<>();
+    private final Map<Long, List<Step>> resealings = new HashMap<>();
+    private final Map<Long, List<Step>> takeBacks = new HashMap<>();
 
     Timeline(Repository repository, CommitState head) {
         this.repository = repository;
@@ -83,27 +84,41 @@ final class Timeline {
         return first.sequence();
     }
 
-    /** Returns the resealings after a sequence that can still be read, oldest first. */
-    List<Resealing> resealingsAfter(long sequence) {
-        return resealings.computeIfAbsent(sequence, this::findResealings);
+    /** Returns the commits after a sequence that changed nothing but the sealing of secrets and can still be read, oldest first. */
+    List<Step> resealingsAfter(long sequence) {
+        return resealings.computeIfAbsent(sequence, after -> stepsAfter(after, CommitObject::isSchemaUpgrade));
     }
 
-    private List<Resealing> findResealings(long sequence) {
-        List<Resealing> found = new ArrayList<>();
-        Iterator<CommitObject> commits =
-                repository.commits().firstParents(head.commit()).iterator();
-        while (commits.hasNext()) {
+    /** Returns the commits after a sequence that take others back and can still be read, oldest first. */
+    List<Step> takeBacksAfter(long sequence) {
+        return takeBacks.computeIfAbsent(
+                Math.max(sequence, head.commit().sequence() - SEARCHED_MAX),
+                after -> stepsAfter(after, commit -> commit.takesBack() > 0));
+    }
+
+    private List<Step> stepsAfter(long sequence, Predicate<CommitObject> isWanted) {
+        List<Step> found = new ArrayList<>();
+        long count = head.commit().sequence() - sequence;
+        Iterator<CommitObject> commits = repository.commits().firstParents(head.commit(), sequence + 1, count);
+        for (long left = count; left > 0 && commits.hasNext(); left--) {
             CommitObject commit = commits.next();
             if (commit.sequence() <= sequence) {
                 break;
             }
-            CommitState after = commit.isSchemaUpgrade() ? at(commit.sequence()) : null;
-            CommitState before = after == null ? null : at(commit.sequence() - 1);
-            if (after != null && before != null && !before.commit().root().equals(commit.root())) {
-                found.add(0, new Resealing(before, after));
+            Step step = isWanted.test(commit) ? stepTo(commit.sequence()) : null;
+            if (step != null && !step.before().commit().root().equals(commit.root())) {
+                found.add(0, step);
             }
         }
         return found;
+    }
+
+    /** Returns the change of one commit; null if it or its parent was pruned. */
+    @Nullable
+    Step stepTo(long sequence) {
+        CommitState after = at(sequence);
+        CommitState before = after == null ? null : at(sequence - 1);
+        return after == null || before == null ? null : new Step(before, after);
     }
 
     private @Nullable CommitState at(long sequence) {

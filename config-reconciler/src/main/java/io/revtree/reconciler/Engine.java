@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>The records are compared with the head of the branch, which makes targets due.
  *   <li>The outcomes of all calls that have ended are recorded.
- *   <li>The holder of the lease applies the brakes, and records the beginning of as many calls as there are free slots.
+ *   <li>The holder of the lease applies the brakes, and records the beginning of as many calls as there are free slots. Targets
+ *       that are due because a commit was taken back go first, and pass the brakes.
  * </ol>
  *
  * These calls start only after the commit. A round that fails is repeated with the same outcomes. Thread-safe.
@@ -188,14 +189,13 @@ final class Engine {
         }
         listen();
 
-        Selection selected = select();
+        Round round = select(tenure);
         boolean savesCursor = isStopping || SystemCalls.nanoTime() - cursorSavedNanos >= CURSOR_NANOS;
         Agenda known = queue == null || problem != null ? null : queue.agenda();
-        if (known != null && unrecorded.isEmpty() && selected.isEmpty() && ledger.isSettled(known, savesCursor)) {
+        if (known != null && unrecorded.isEmpty() && round.isEmpty() && ledger.isSettled(known, savesCursor)) {
             return;
         }
 
-        Round round = new Round(tenure, selected);
         Agenda agenda;
         try {
             agenda = ledger.edit(savesCursor, round::edit);
@@ -213,15 +213,20 @@ final class Engine {
         succeeded();
     }
 
-    private Selection select() {
-        OpenCalls.Slots slots = calls.slots();
-        if (queue == null || queue.isPaused() || isStopping) {
-            return Selection.NONE;
+    /** Gives the free slots to the urgent targets, and the rest to as many others as the rate allows. */
+    private Round select(long tenure) {
+        if (queue == null || isStopping) {
+            return new Round(tenure, Selection.NONE, Selection.NONE);
         }
-        OpenCalls.Slots allowed = new OpenCalls.Slots(Math.min(slots.free(), rate.available()), slots.slow());
-        Selection selected = Selection.of(queue, allowed, sweep != null && sweep.nanosToNext() <= 0, calls::has, turn);
-        turn += selected.isEmpty() ? 0 : 1;
-        return selected;
+        OpenCalls.Slots slots = calls.slots();
+        Selection urgent = Selection.of(queue.urgent(), slots, false, calls::has, turn);
+        boolean observes = sweep != null && sweep.nanosToNext() <= 0;
+        Round round = new Round(
+                tenure,
+                urgent,
+                Selection.of(queue.ordinary(), urgent.leaves(slots, rate.available()), observes, calls::has, turn));
+        turn += round.isEmpty() ? 0 : 1;
+        return round;
     }
 
     private void forgetOutcomes() {
@@ -263,15 +268,20 @@ final class Engine {
     private long nanosToNextRound() {
         long poll = ledger.pollInterval().toNanos();
         OpenCalls.Slots slots = calls.slots();
-        if (queue == null || queue.isPaused() || isStopping || slots.free() <= 0) {
+        if (queue == null || isStopping || slots.free() <= 0) {
             return poll;
         }
-        long work = queue.fresh(1, calls::has).isEmpty() ? poll : 0;
-        if (slots.slow() > 0) {
-            work = Math.min(work, queue.nanosToRetry(calls::has));
-            work = sweep == null ? work : Math.min(work, sweep.nanosToNext());
+        DueQueue.Lane urgent = queue.urgent();
+        DueQueue.Lane ordinary = queue.ordinary();
+        long next = urgent == null ? poll : Math.min(poll, urgent.nanosToCall(slots, calls::has));
+        if (ordinary == null) {
+            return next;
         }
-        return Math.min(poll, Math.max(work, rate.nanosToNext()));
+        long work = ordinary.nanosToCall(slots, calls::has);
+        if (sweep != null && slots.slow() > 0) {
+            work = Math.min(work, sweep.nanosToNext());
+        }
+        return Math.min(next, Math.max(work, rate.nanosToNext()));
     }
 
     /** Notes a failed round. Unless the branch or the pattern is gone, the fault may be this instance's own: another one gets a try. */
@@ -317,18 +327,26 @@ final class Engine {
     private final class Round {
 
         private final long tenure;
+        private final Selection urgent;
         private final Selection selected;
 
         private long recordedLease;
         private boolean begins;
+        private List<Assignment> urgentRetries = List.of();
+        private List<Assignment> urgentFresh = List.of();
         private List<Assignment> retries = List.of();
         private List<Assignment> fresh = List.of();
         private List<Assignment> observations = List.of();
         private boolean collects;
 
-        Round(long tenure, Selection selected) {
+        Round(long tenure, Selection urgent, Selection selected) {
             this.tenure = tenure;
+            this.urgent = urgent;
             this.selected = selected;
+        }
+
+        boolean isEmpty() {
+            return urgent.isEmpty() && selected.isEmpty();
         }
 
         void edit(LedgerEdit edit) {
@@ -337,6 +355,8 @@ final class Engine {
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
             Settings.Brakes brakes = settings.brakes();
             begins = holds && edit.passesBrakes(brakes.failuresMax(), brakes.allowsMassRemoval());
+            urgentRetries = holds ? edit.begin(urgent.retries(), settings.timeout()) : List.of();
+            urgentFresh = holds ? edit.begin(urgent.fresh(), settings.timeout()) : List.of();
             retries = begins ? edit.begin(selected.retries(), settings.timeout()) : List.of();
             fresh = begins ? edit.begin(selected.fresh(), settings.timeout()) : List.of();
             observations = begins && sweep != null && selected.observations() > 0
@@ -348,9 +368,12 @@ final class Engine {
 
         /** Starts what the committed transaction has begun. */
         void start() {
+            start(urgentRetries, false);
+            start(urgentFresh, true);
             start(retries, false);
             start(fresh, true);
             start(observations, false);
+            rate.take(retries.size() + fresh.size() + observations.size());
             if (begins && sweep != null) {
                 sweep.passed(observations, selected.observations());
             }
@@ -369,7 +392,6 @@ final class Engine {
                 }));
             }
             if (!assignments.isEmpty()) {
-                rate.take(assignments.size());
                 calls.watchAgain();
             }
         }

@@ -2,6 +2,7 @@ package io.revtree.reconciler;
 
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that one round is to begin.
@@ -21,7 +22,15 @@ record Selection(List<String> fresh, List<String> retries, int observations) {
      *
      * @param turn a number that grows with each round that begins a call
      */
-    static Selection of(DueQueue queue, OpenCalls.Slots slots, boolean observes, Predicate<String> isBusy, long turn) {
+    static Selection of(
+            DueQueue.@Nullable Lane lane,
+            OpenCalls.Slots slots,
+            boolean observes,
+            Predicate<String> isBusy,
+            long turn) {
+        if (lane == null) {
+            return NONE;
+        }
         List<String> fresh = List.of();
         List<String> retries = List.of();
         int observations = 0;
@@ -30,12 +39,18 @@ record Selection(List<String> fresh, List<String> retries, int observations) {
             int free = Math.max(0, slots.free() - fresh.size() - slowTaken);
             int slow = Math.max(0, Math.min(free, slots.slow() - slowTaken));
             switch (Math.floorMod(turn + i, KINDS)) {
-                case 0 -> fresh = queue.fresh(free, isBusy);
-                case 1 -> retries = queue.retries(slow, isBusy);
+                case 0 -> fresh = lane.fresh(free, isBusy);
+                case 1 -> retries = lane.retries(slow, isBusy);
                 default -> observations = observes ? slow : 0;
             }
         }
         return new Selection(fresh, retries, observations);
+    }
+
+    /** Returns the slots that these calls leave, but no more than a limit. */
+    OpenCalls.Slots leaves(OpenCalls.Slots slots, int limit) {
+        int slow = retries.size() + observations;
+        return new OpenCalls.Slots(Math.min(limit, slots.free() - fresh.size() - slow), slots.slow() - slow);
     }
 
     boolean isEmpty() {

@@ -1,0 +1,60 @@
+package io.revtree.ledger;
+
+import io.revtree.ledger.LedgerProtos.Reader;
+import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
+import io.revtree.tree.TreeDiff;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The change from one commit of a branch to a later one, with both trees in one context. Thread-safe. */
+record Step(CommitState before, CommitState after) {
+
+    long sequence() {
+        return after.commit().sequence();
+    }
+
+    /** Returns the targets that may have become due, without reading their nodes. The cost follows the change. */
+    Set<String> affected(Records records) {
+        return targets(records, path -> true, reader -> reader.getUntil() == 0);
+    }
+
+    /**
+     * Returns the targets whose nodes differ, and those that have made a read whose result differs.
+     *
+     * @param counts selects the entries in the index of readers
+     */
+    Set<String> madeDue(Records records, Predicate<Reader> counts) {
+        return targets(records, path -> changes(path, null), counts);
+    }
+
+    private Set<String> targets(Records records, Predicate<String> differs, Predicate<Reader> counts) {
+        Set<String> targets = new LinkedHashSet<>(); // mostly in the order of their records, which share chunks
+        TargetPattern.parse(records.header().getPattern()).differing(before.tree(), after.tree(), targets::add);
+        targets.removeIf(differs.negate());
+        Set<Read> reads = new HashSet<>();
+        TreeDiff.between(before.tree(), after.tree(), ReadScope.ofRoot(records, reads::add));
+        for (Read read : reads) {
+            if (changes(read)) {
+                records.readersOf(read, counts).forEach(targets::add);
+            }
+        }
+        return targets;
+    }
+
+    /** Returns whether the node of a target differs, or the result of a read that a call has made. */
+    boolean changes(String target, @Nullable ResultOrBuilder call) {
+        return !before.digest(target).equals(after.digest(target))
+                || (call != null && call.getReadsList().stream().anyMatch(read -> changes(new Read(read.getRead()))));
+    }
+
+    private boolean changes(Read read) {
+        return !before.digest(read).equals(after.digest(read));
+    }
+
+    boolean removes(String target) {
+        return after.digest(target).isEmpty() && !before.digest(target).isEmpty();
+    }
+}
