@@ -24,6 +24,7 @@ class PackageOrderTest {
             CLI + ".proto",
             CLI + ".client",
             CLI + ".command",
+            CLI + ".folder",
             CLI + ".read",
             CLI + ".write",
             CLI + ".refs",

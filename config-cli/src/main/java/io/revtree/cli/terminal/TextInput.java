@@ -1,5 +1,6 @@
 package io.revtree.cli.terminal;
 
+import io.revtree.json.InvalidJsonException;
 import io.revtree.json.TextPosition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,18 @@ public final class TextInput {
         }
     }
 
+    /**
+     * Returns the text of one of many files, whose errors the caller collects.
+     *
+     * @throws InvalidJsonException if the file is not a text
+     */
+    public static String read(Path file) throws IOException {
+        if (Files.size(file) > BYTES_MAX) {
+            throw new IOException("it is over " + (BYTES_MAX >> 20) + " MiB; split it by another pattern");
+        }
+        return decoded(Files.readAllBytes(file));
+    }
+
     private static String read(InputStream stream, String name) {
         try {
             byte[] bytes = stream.readNBytes(BYTES_MAX + 1);
@@ -38,14 +51,16 @@ public final class TextInput {
                 throw new CommandFault(
                         name + " is over " + (BYTES_MAX >> 20) + " MiB; import it in parts, each with --at-path");
             }
-            return decoded(bytes, name);
+            return decoded(bytes);
+        } catch (InvalidJsonException e) {
+            throw new CommandFault(name + ", " + e.getMessage(), e);
         } catch (IOException e) {
             throw new CommandFault(name + " cannot be read: " + Text.reason(e), e);
         }
     }
 
     /** Returns a text, or refuses it with the place of the first character that no editor meant. */
-    private static String decoded(byte[] bytes, String name) {
+    private static String decoded(byte[] bytes) {
         Encoding encoding = Encoding.of(bytes);
         ByteBuffer in = ByteBuffer.wrap(bytes).position(encoding.markLength());
         CharBuffer out = CharBuffer.allocate(in.remaining());
@@ -53,17 +68,19 @@ public final class TextInput {
         out.flip();
         if (result.isError()) {
             String stranger = new String(bytes, in.position(), 1, Charset.forName("windows-1252"));
-            throw new CommandFault(name + ", " + TextPosition.of(out, out.length()) + ": not " + encoding.charset()
-                    + (encoding.charset().equals(StandardCharsets.UTF_8)
-                            ? ", but perhaps " + stranger + " in an older encoding"
-                            : "")
-                    + "; save the text as UTF-8");
+            throw new InvalidJsonException(
+                    TextPosition.of(out, out.length()).toString(),
+                    "not " + encoding.charset()
+                            + (encoding.charset().equals(StandardCharsets.UTF_8)
+                                    ? ", but perhaps " + stranger + " in an older encoding"
+                                    : "")
+                            + "; save the text as UTF-8");
         }
         String text = out.toString();
         int nul = text.indexOf('\0');
         if (nul >= 0) {
-            throw new CommandFault(
-                    name + ", " + TextPosition.of(text, nul) + ": a NUL character, which no text has; remove it");
+            throw new InvalidJsonException(
+                    TextPosition.of(text, nul).toString(), "a NUL character, which no text has; remove it");
         }
         return text;
     }

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import io.revtree.DuplicateKeyException;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.ChildKeys;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.json.InvalidJsonException;
@@ -18,6 +19,7 @@ import io.revtree.service.Place;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.SchemaPlace;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
@@ -57,7 +59,7 @@ public final class SubtreeText {
         try {
             if (place.isContainer()) {
                 List<Message> children = children(path, place.type(), tree.json());
-                new ChildKeys(tree, place.path(), text).checkChildren(children);
+                keys(tree, place).checkChildren(children);
                 map = source.ofChildren(place.path(), children);
                 return write(new Edit.PutChildren(path, children), base, tree, options);
             }
@@ -66,12 +68,16 @@ public final class SubtreeText {
             try {
                 return write(new Edit.Put(path, node, true), base, tree, options);
             } catch (DuplicateKeyException e) {
-                new ChildKeys(tree, place.path(), text).checkNode(node);
+                keys(tree, place).checkNode(node);
                 throw e;
             }
         } catch (InvalidJsonException e) {
             throw new CommandFault(name + ", " + e.getMessage(), e);
         }
+    }
+
+    private ChildKeys keys(TreeConnection tree, Place place) {
+        return new ChildKeys(tree.json(), SchemaPlace.of(tree.head().schema(), place.path()), place.path(), text);
     }
 
     private static Outcome write(Edit edit, String base, TreeConnection tree, WriteOptions options) {

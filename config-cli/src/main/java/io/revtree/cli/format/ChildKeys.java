@@ -1,4 +1,4 @@
-package io.revtree.cli.write;
+package io.revtree.cli.format;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -6,8 +6,6 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.format.Json;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
 import io.revtree.schema.ChildField;
@@ -23,7 +21,7 @@ import java.util.Objects;
  * The keys of the children in a text. The tree refuses two children with one key, but has only their messages; this class finds them in
  * the text, and throws {@link InvalidJsonException} with their positions.
  */
-final class ChildKeys {
+public final class ChildKeys {
 
     private final JsonSource text;
     private final Json json;
@@ -31,20 +29,20 @@ final class ChildKeys {
     private final SchemaPlace declared;
 
     /** Creates the keys of a text that is meant for a path. */
-    ChildKeys(TreeConnection tree, ConfigPath path, JsonSource text) {
+    public ChildKeys(Json json, SchemaPlace declared, ConfigPath path, JsonSource text) {
         this.text = text;
-        this.json = tree.json();
+        this.json = json;
         this.path = path;
-        this.declared = SchemaPlace.of(tree.head().schema(), path);
+        this.declared = declared;
     }
 
     /** Checks the node that was read from the text. */
-    void checkNode(Message node) {
+    public void checkNode(Message node) {
         check(declared.type(), node, text.parse(), "$", path);
     }
 
     /** Checks the children that were read from the text. */
-    void checkChildren(List<Message> children) {
+    public void checkChildren(List<Message> children) {
         check(Objects.requireNonNull(declared.field()), children, text.parse().getAsJsonArray(), "$", path);
     }
 

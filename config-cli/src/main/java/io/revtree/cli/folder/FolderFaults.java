@@ -1,0 +1,65 @@
+package io.revtree.cli.folder;
+
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.Text;
+import io.revtree.json.InvalidJsonException;
+import java.util.Comparator;
+import java.util.TreeSet;
+
+/** The errors in the files of a folder, which are told together. The first thousand are kept. Thread-safe. */
+final class FolderFaults {
+
+    private static final int SHOWN_MAX = 1_000;
+    private static final int PROBLEM_LENGTH_MAX = 1_000;
+
+    /** An error at a line and a column, which are 0 if they are unknown. */
+    private record Fault(String file, int line, int column, String problem) {
+
+        @Override
+        public String toString() {
+            return file + (line == 0 ? "" : ":" + line) + (column == 0 ? "" : ":" + column) + ": " + problem;
+        }
+    }
+
+    private final TreeSet<Fault> first = new TreeSet<>(Comparator.comparing(Fault::file)
+            .thenComparingInt(Fault::line)
+            .thenComparingInt(Fault::column)
+            .thenComparing(Fault::problem));
+    private long count;
+
+    void add(String file, String problem) {
+        add(file, 0, 0, problem);
+    }
+
+    void add(String file, InvalidJsonException fault) {
+        String place = fault.place().isEmpty() || fault.place().equals("$") ? "" : fault.place() + ": ";
+        add(file, fault.line(), fault.column(), place + fault.problem());
+    }
+
+    synchronized void add(String file, int line, int column, String problem) {
+        String bounded =
+                problem.length() > PROBLEM_LENGTH_MAX ? problem.substring(0, PROBLEM_LENGTH_MAX) + "…" : problem;
+        if (first.add(new Fault(file, line, column, bounded)) && ++count > SHOWN_MAX) {
+            first.pollLast();
+        }
+    }
+
+    synchronized void addAll(FolderFaults others) {
+        others.first.forEach(fault -> add(fault.file, fault.line, fault.column, fault.problem));
+        count += others.count - others.first.size();
+    }
+
+    /** Prints the errors on stderr and ends the command, if there are any. */
+    synchronized void refuse(String folder, Terminal terminal, String remedy) {
+        if (count == 0) {
+            return;
+        }
+        Output err = new Output(terminal.err());
+        first.forEach(fault -> err.line(Text.plain(fault.toString())));
+        err.flush();
+        throw new CommandFault(folder + " has " + Text.count(count, "error", "errors")
+                + (count > SHOWN_MAX ? ", of which the first " + SHOWN_MAX + " are shown" : "") + remedy);
+    }
+}

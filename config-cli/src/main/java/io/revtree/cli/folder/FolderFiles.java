@@ -1,0 +1,143 @@
+package io.revtree.cli.folder;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
+import io.revtree.Schema;
+import io.revtree.Violation;
+import io.revtree.cli.folder.Layout.NodeFile;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes in the files of a folder, with the way back from a value to its line. Not thread-safe. */
+public final class FolderFiles {
+
+    private final FolderTexts folder;
+    private final Manifest manifest;
+    private final NodeParser parser;
+    private final Map<String, NodeFile> files;
+    private final Map<String, Message> nodes = new LinkedHashMap<>();
+    private final Map<String, SourceMap> maps = new HashMap<>();
+
+    /** Parses the files on all processors. Those with errors are left out. */
+    FolderFiles(
+            FolderTexts folder,
+            Manifest manifest,
+            Layout layout,
+            Schema schema,
+            FolderFaults faults,
+            Terminal terminal) {
+        this.folder = folder;
+        this.manifest = manifest;
+        this.parser = new NodeParser(schema, folder);
+        this.files = layout.filesOf(folder, faults);
+        List<NodeFile> all = List.copyOf(files.values());
+        @Nullable Message[] parsed = new Message[all.size()];
+        FileCounter counter = new FileCounter(terminal, "of " + all.size() + " checked");
+        IntStream.range(0, parsed.length).parallel().forEach(i -> {
+            parsed[i] = parser.parse(all.get(i), faults);
+            counter.count();
+        });
+        for (int i = 0; i < parsed.length; i++) {
+            Message node = parsed[i];
+            if (node != null) {
+                nodes.put(all.get(i).path().toString(), node);
+            }
+        }
+    }
+
+    /** Reads a folder from the disk, as {@link #of} reads its texts. */
+    public static FolderFiles read(Path folder, Schema schema, Terminal terminal) {
+        return of(FolderTexts.read(folder, terminal), schema, terminal);
+    }
+
+    /**
+     * Reads the nodes in the texts of a folder. Progress goes to the terminal.
+     *
+     * @throws CommandFault after all errors of all files have been printed on stderr
+     */
+    public static FolderFiles of(FolderTexts folder, Schema schema, Terminal terminal) {
+        FolderFaults faults = folder.faults();
+        String text = folder.texts().get(Manifest.FILE);
+        Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
+        FolderFiles files = null;
+        if (manifest != null) {
+            try {
+                Layout layout = new Layout(schema, manifest.patterns(), manifest.longKeys());
+                files = new FolderFiles(folder, manifest, layout, schema, faults, terminal);
+            } catch (InvalidPathException e) {
+                faults.add(folder.shown(Manifest.FILE), String.valueOf(e.getMessage()));
+            }
+        }
+        faults.refuse(folder.folder(), terminal, "");
+        if (files == null) {
+            throw new CommandFault(folder.folder() + " has no " + Manifest.FILE);
+        }
+        return files;
+    }
+
+    /** Returns the content of {@code revtree.yaml}. */
+    public Manifest manifest() {
+        return manifest;
+    }
+
+    /** Returns the message of each file, with its key, by the canonical path of its node, in the order of the files' names. */
+    public Map<String, Message> nodes() {
+        return Collections.unmodifiableMap(nodes);
+    }
+
+    /** Returns the file of a node, or else that of its nearest ancestor, as the user would type it; null if there is neither. */
+    public @Nullable String fileOf(String path) {
+        NodeFile file = around(path);
+        return file == null ? null : folder.shown(file.name());
+    }
+
+    /** Returns the place of a node's field, or of the node if the field is empty; null if no file has the node. */
+    public @Nullable SourceLocation locate(String path, String field) {
+        return locate(new Violation(path, field, "", ""), false);
+    }
+
+    /** Returns the place of a violation in the merge of the files with the tree; null if no file has it. */
+    public @Nullable SourceLocation locate(Violation violation) {
+        return locate(violation, true);
+    }
+
+    private @Nullable SourceLocation locate(Violation violation, boolean isMerged) {
+        NodeFile file = around(violation.path());
+        return file == null
+                ? null
+                : maps.computeIfAbsent(
+                                file.path().toString(),
+                                path -> parser.map(file, Objects.requireNonNull(nodes.get(path))))
+                        .locate(violation, isMerged);
+    }
+
+    private @Nullable NodeFile around(String path) {
+        try {
+            for (ConfigPath at = ConfigPath.parse(path); ; at = at.above()) {
+                NodeFile file = files.get(at.toString());
+                if (file != null || at.isRoot()) {
+                    return file;
+                }
+            }
+        } catch (InvalidPathException e) {
+            return null; // a program's check can name anything
+        }
+    }
+
+    /** Returns all files by the paths of their nodes, those that could not be parsed too. */
+    Map<String, NodeFile> files() {
+        return files;
+    }
+}

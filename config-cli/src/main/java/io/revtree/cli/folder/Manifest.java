@@ -1,0 +1,120 @@
+package io.revtree.cli.folder;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.revtree.cli.format.Json;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.TextPosition;
+import io.revtree.json.ValuePositions;
+import io.revtree.service.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of {@code revtree.yaml}, which says what a folder covers.
+ *
+ * @param name the name under which the tree remembers what the folder has applied
+ * @param patterns the nodes that have files of their own
+ * @param commit the id of the commit that was exported; null in a folder that was written by hand
+ * @param longKeys the keys, as paths have them, that are too long for the name of a file
+ */
+public record Manifest(
+        String name, List<String> patterns, @Nullable String commit, List<String> longKeys) {
+
+    /** The name of the file. */
+    public static final String FILE = "revtree.yaml";
+
+    private static final List<String> KEYS = List.of("name", "patterns", "commit", "long_keys");
+    private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{64}");
+    private static final String HEADER =
+            "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
+
+    /** Reads a manifest, and returns null after adding its errors. */
+    static @Nullable Manifest parse(String text, String file, FolderFaults faults) {
+        YamlText yaml = new YamlText(text);
+        JsonObject members;
+        try {
+            members = yaml.parse() instanceof JsonObject object ? object : new JsonObject();
+        } catch (InvalidJsonException e) {
+            faults.add(file, e);
+            return null;
+        }
+        ValuePositions written = yaml.positions();
+        List<String> wrong = new ArrayList<>();
+        BiConsumer<String, String> refuse = (key, problem) -> {
+            TextPosition at = written.members().getOrDefault(key, written).position();
+            faults.add(file, at.line(), 0, problem);
+            wrong.add(key);
+        };
+        members.keySet().stream()
+                .filter(key -> !KEYS.contains(key))
+                .forEach(key ->
+                        refuse.accept(key, "there is no key '" + key + "'; the keys are " + String.join(", ", KEYS)));
+        String name = text(members.get("name"));
+        if (name == null || name.isEmpty()) {
+            refuse.accept("name", "the folder needs a name, as in name: network");
+        }
+        List<String> patterns = texts(members.get("patterns"));
+        if (patterns == null || patterns.isEmpty()) {
+            refuse.accept("patterns", "the folder needs a list of patterns, as in patterns: ['/sites/*']");
+        }
+        String commit = text(members.get("commit"));
+        if (!isAbsent(members.get("commit"))
+                && (commit == null || !COMMIT.matcher(commit).matches())) {
+            refuse.accept("commit", "the commit is not a whole id of 64 digits; restore the line, or remove it");
+        }
+        List<String> longKeys = texts(members.get("long_keys"));
+        if (longKeys == null) {
+            refuse.accept("long_keys", "long_keys is not a list of keys; restore it");
+        }
+        return wrong.isEmpty()
+                ? new Manifest(
+                        Objects.requireNonNull(name),
+                        Objects.requireNonNull(patterns),
+                        commit,
+                        Objects.requireNonNull(longKeys))
+                : null;
+    }
+
+    private static boolean isAbsent(@Nullable JsonElement value) {
+        return value == null || value.isJsonNull();
+    }
+
+    private static @Nullable String text(@Nullable JsonElement value) {
+        return value != null && value.isJsonPrimitive() ? value.getAsString() : null;
+    }
+
+    private static @Nullable List<String> texts(@Nullable JsonElement value) {
+        if (isAbsent(value)) {
+            return List.of();
+        }
+        return value instanceof JsonArray list && list.asList().stream().allMatch(JsonElement::isJsonPrimitive)
+                ? list.asList().stream().map(JsonElement::getAsString).toList()
+                : null;
+    }
+
+    /** Returns the text of the file. */
+    String text() {
+        JsonObject members = new JsonObject();
+        members.addProperty("name", name);
+        members.add("patterns", list(patterns));
+        if (commit != null) {
+            members.addProperty("commit", commit);
+        }
+        if (!longKeys.isEmpty()) {
+            members.add("long_keys", list(longKeys));
+        }
+        return HEADER + Json.yaml(members) + "\n";
+    }
+
+    private static JsonArray list(List<String> texts) {
+        JsonArray list = new JsonArray();
+        texts.forEach(list::add);
+        return list;
+    }
+}

@@ -1,0 +1,234 @@
+package io.revtree.cli.folder;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
+import io.revtree.Schema;
+import io.revtree.Violation;
+import io.revtree.cli.folder.Layout.NodeFile;
+import io.revtree.cli.format.ChildKeys;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.format.Json;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonSource;
+import io.revtree.json.ValuePositions;
+import io.revtree.schema.ChildField;
+import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
+import io.revtree.value.ShortSecrets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The reader of the text of a node's file, with the checks that need no tree. Thread-safe. */
+final class NodeParser {
+
+    /** The member by which a JSON file names its schema for an editor. */
+    private static final String EDITOR_SCHEMA = "$schema";
+
+    private final Schema schema;
+    private final FolderTexts folder;
+    private final JsonCodec codec;
+    private final boolean hasSecrets;
+
+    NodeParser(Schema schema, FolderTexts folder) {
+        Set<String> secrets = schema.secretFields();
+        this.schema = schema;
+        this.folder = folder;
+        this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets);
+        this.hasSecrets = !secrets.isEmpty();
+    }
+
+    /** Returns the node of a file, and adds the file's errors; null if it cannot be read as a node. */
+    @Nullable
+    Message parse(NodeFile file, FolderFaults faults) {
+        String shown = folder.shown(file.name());
+        try {
+            JsonSource text = completed(file);
+            Level level = file.level();
+            Message node = codec.readWhole(text, level.descriptor);
+            Checks checks = new Checks(file, text, node, faults);
+            checks.checkKey();
+            new ChildKeys(new Json(codec), new SchemaPlace(level.type, level.field), file.path(), text).checkNode(node);
+            checks.checkChildren(level, file.path(), node);
+            if (hasSecrets) {
+                checks.checkSecrets();
+            }
+            return node;
+        } catch (InvalidJsonException e) {
+            faults.add(shown, e);
+        } catch (ConfigException e) {
+            faults.add(shown, String.valueOf(e.getMessage()));
+        }
+        return null;
+    }
+
+    /** Returns the map from a file's node, as {@link #parse} has returned it, to the lines of the file. */
+    SourceMap map(NodeFile file, Message node) {
+        return new SourceMap.Source(folder.shown(file.name()), source(file), schema).ofNode(file.path(), node);
+    }
+
+    private JsonSource source(NodeFile file) {
+        return Format.ofFile(file.name())
+                .source(Objects.requireNonNull(folder.texts().get(file.name())));
+    }
+
+    /** Returns the text of a file with the parts of the key that only its name has. */
+    private JsonSource completed(NodeFile file) {
+        Level level = file.level();
+        JsonSource text = source(file);
+        JsonElement value = codec.parse(text, level.descriptor);
+        if (value instanceof JsonObject members) {
+            members.remove(EDITOR_SCHEMA);
+            List<FieldDescriptor> fields = level.keyFields();
+            for (int i = 0; i < fields.size(); i++) {
+                FieldDescriptor field = fields.get(i);
+                if (!members.has(field.getName()) && !members.has(field.getJsonName())) {
+                    String part = keyOf(file).split(",", -1)[i];
+                    // A key field that is unset in the tree is not exported, and must stay unset.
+                    if (!part.equals(level.keyOf(level.type.defaultInstance()).split(",", -1)[i])) {
+                        members.add(field.getName(), keyValue(field, ConfigPath.decode(part, part)));
+                    }
+                }
+            }
+        }
+        return new Parsed(text, value);
+    }
+
+    private static JsonPrimitive keyValue(FieldDescriptor field, String text) {
+        return switch (field.getJavaType()) {
+            case BOOLEAN -> new JsonPrimitive(Boolean.valueOf(text));
+            case ENUM ->
+                field.getEnumType().findValueByName(text) == null
+                        ? new JsonPrimitive(Integer.valueOf(text))
+                        : new JsonPrimitive(text);
+            default -> new JsonPrimitive(text);
+        };
+    }
+
+    private static String keyOf(NodeFile file) {
+        List<String> segments = file.path().segments();
+        return segments.get(segments.size() - 1);
+    }
+
+    /** A text with its value, which may have been completed. */
+    private record Parsed(JsonSource text, JsonElement parse) implements JsonSource {
+
+        @Override
+        public String positionOf(String place) {
+            return text.positionOf(place);
+        }
+
+        @Override
+        public ValuePositions positions() {
+            return text.positions();
+        }
+
+        @Override
+        public JsonElement key(JsonObject object, String name) {
+            return text.key(object, name);
+        }
+
+        @Override
+        public boolean definesAnchor(JsonObject object, String name) {
+            return text.definesAnchor(object, name);
+        }
+    }
+
+    /** The checks of one file that has been read. */
+    private final class Checks {
+
+        private final NodeFile file;
+        private final Message node;
+        private final FolderFaults faults;
+        private final SourceMap lines;
+
+        Checks(NodeFile file, JsonSource text, Message node, FolderFaults faults) {
+            this.file = file;
+            this.node = node;
+            this.faults = faults;
+            this.lines = new SourceMap.Source(folder.shown(file.name()), text, schema).ofNode(file.path(), node);
+        }
+
+        void checkKey() {
+            List<FieldDescriptor> fields = file.level().keyFields();
+            String written = fields.isEmpty() ? null : file.level().keyOf(node);
+            if (written != null && !written.equals(keyOf(file))) {
+                refuse(
+                        file.path(),
+                        fields.get(0).getName(),
+                        "the key is '" + written + "', but the name of the file says '" + keyOf(file)
+                                + "'; leave the key out, or rename the file to "
+                                + FileNames.of(written).get(0) + "." + Format.ofFile(file.name()));
+            }
+        }
+
+        /** Refuses the descendants of a node that belong in files of their own. */
+        void checkChildren(Level level, ConfigPath path, Message parent) {
+            for (Map.Entry<String, Level> each : level.named.entrySet()) {
+                Level below = each.getValue();
+                ChildField child = Objects.requireNonNull(below.field);
+                FieldDescriptor field = level.descriptor.findFieldByNumber(child.number());
+                if (!below.isContainer) {
+                    if (parent.hasField(field)) {
+                        checkChild(below, path.field(each.getKey()), (Message) parent.getField(field));
+                    }
+                    continue;
+                }
+                for (int i = 0; i < parent.getRepeatedFieldCount(field); i++) {
+                    Message element = (Message) parent.getRepeatedField(field, i);
+                    String key = below.keyOf(element);
+                    Level ofKey = below.below(key);
+                    if (ofKey != null) {
+                        checkChild(ofKey, path.field(each.getKey()).with(key), element);
+                    }
+                }
+            }
+        }
+
+        private void checkChild(Level level, ConfigPath path, Message child) {
+            if (level.isFile) {
+                List<String> names = path.segments().stream()
+                        .map(segment -> FileNames.of(segment).get(0))
+                        .toList();
+                refuse(
+                        path,
+                        "",
+                        path + " has a file of its own; move it to " + folder.shown(String.join("/", names)) + "."
+                                + Format.ofFile(file.name()));
+            } else {
+                checkChildren(level, path, child);
+            }
+        }
+
+        void checkSecrets() {
+            NodeValues.of(schema, node).forEachLeaf(leaf -> {
+                if (leaf.isSecretText() && !leaf.text().isEmpty() && !ShortSecrets.isSealed(leaf.text())) {
+                    refuse(
+                            file.path(),
+                            leaf.pathByPositions().toString(),
+                            leaf.pathByPositions()
+                                    + " is a secret in the clear; replace it with the text that revtree seal prints");
+                }
+            });
+        }
+
+        private void refuse(ConfigPath path, String field, String problem) {
+            SourceLocation at = lines.locate(new Violation(path.toString(), field, "", ""));
+            faults.add(
+                    folder.shown(file.name()),
+                    at == null ? 0 : at.position().line(),
+                    at == null ? 0 : at.position().column(),
+                    problem);
+        }
+    }
+}
