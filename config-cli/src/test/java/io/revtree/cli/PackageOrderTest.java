@@ -25,6 +25,7 @@ class PackageOrderTest {
             CLI + ".client",
             CLI + ".command",
             CLI + ".folder",
+            CLI + ".confirm",
             CLI + ".read",
             CLI + ".write",
             CLI + ".refs",

@@ -94,7 +94,14 @@ class ShellParityTest {
             "--expect");
 
     /** The options that many commands have from one place, so that a line with any of these commands covers them. */
-    private static final Set<String> SHARED_OPTIONS = Set.of("--color", "--branch", "--message", "--ignore-rules");
+    private static final Set<String> SHARED_OPTIONS = Set.of(
+            "--color",
+            "--branch",
+            "--message",
+            "--ignore-rules",
+            "--confirm-within",
+            "--confirm-when-applied",
+            "--detach");
 
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final String EDITOR = "sed -i s/Optics/Edited/";

@@ -38,7 +38,7 @@ public abstract class ServiceCommand extends TreeCommand {
 
     /** Opens the tree for reading, which works while another process writes to it. */
     protected final TreeConnection openToRead() {
-        return address().open(namedBranch(), null, this::note);
+        return opened(address().open(namedBranch(), null, this::note));
     }
 
     /** Opens the tree for reading secrets: a store with the named key file, a server with its own. */
@@ -48,13 +48,13 @@ public abstract class ServiceCommand extends TreeCommand {
 
     /** Opens the tree for a change of tags, branches or reconcilers, which has no author. */
     protected final TreeConnection openToWrite() {
-        return address().open(namedBranch(), "", this::note);
+        return opened(address().open(namedBranch(), "", this::note));
     }
 
     /** Opens the tree for a change that has an author, but makes no commit on a branch. */
     protected final TreeConnection openToWrite(Author author) {
         refuseAtServer(author);
-        return openToWrite();
+        return opened(address().open(namedBranch(), author.name(terminal()), this::note));
     }
 
     /** Opens the tree for a commit, or for its dry run. */
@@ -81,12 +81,20 @@ public abstract class ServiceCommand extends TreeCommand {
     private TreeConnection open(
             @Nullable String author, KeyFileOption key, Function<Terminal, @Nullable Keyring> reader) {
         if (address() instanceof StoreAddress store) {
-            return store.open(namedBranch(), author, reader.apply(terminal()), this::note);
+            return opened(store.open(namedBranch(), author, reader.apply(terminal()), this::note));
         }
         if (key.isGiven()) {
             throw usage(
                     "a server uses the key file that it was started with, and yours is never sent to it; leave out --key-file");
         }
         return address().open(namedBranch(), author, this::note);
+    }
+
+    /** Returns a tree that was just opened. A server is not asked for overdue commits, since it takes them back itself. */
+    private TreeConnection opened(TreeConnection tree) {
+        if (address() instanceof StoreAddress) {
+            noteOverdue(tree.service()::confirmations);
+        }
+        return tree;
     }
 }

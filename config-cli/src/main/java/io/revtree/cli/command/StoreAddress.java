@@ -29,6 +29,11 @@ public record StoreAddress(String url) implements TreeAddress {
         return StoreUrls.withOption(url, "create", "false");
     }
 
+    /** Returns whether the process that writes to the store keeps all others from doing so. */
+    public boolean hasOneWriter() {
+        return StoreUrl.parse(url).scheme().equals("rocksdb");
+    }
+
     /** Returns an error message without the options that this class has added to the URL. */
     String asGiven(String message) {
         return Pattern.compile("[?&](readonly=true|create=false)")

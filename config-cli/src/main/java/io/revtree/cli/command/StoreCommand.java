@@ -38,7 +38,9 @@ public abstract class StoreCommand extends TreeCommand {
 
     /** Opens the tree for work that makes no commit; for a dry run, only to read. */
     protected final OpenTree open(boolean isDryRun) {
-        return OpenTree.load(
+        OpenTree tree = OpenTree.load(
                 isDryRun ? store().urlToRead() : store().urlToWrite(), branch(), "", null, new ConfigObserver() {});
+        noteOverdue(tree.root()::confirmations);
+        return tree;
     }
 }

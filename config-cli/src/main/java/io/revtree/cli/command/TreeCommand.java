@@ -1,7 +1,12 @@
 package io.revtree.cli.command;
 
+import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.terminal.UsageFault;
+import io.revtree.status.Confirmations;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.store.InvalidStoreUrlException;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,6 +26,7 @@ public abstract class TreeCommand extends Subcommand {
     private @Nullable String branch;
 
     private @Nullable TreeAddress address;
+    private boolean hasLookedForOverdue;
 
     TreeCommand() {}
 
@@ -40,7 +46,8 @@ public abstract class TreeCommand extends Subcommand {
         }
     }
 
-    final TreeAddress address() {
+    /** Returns the store or the server that options and variables have chosen. */
+    protected final TreeAddress address() {
         if (address == null) {
             try {
                 address = TreeAddress.of(store, server(), tokenFile(), terminal());
@@ -64,6 +71,33 @@ public abstract class TreeCommand extends Subcommand {
                 task + " needs the store itself, and does not work with "
                         + (server() == null ? "REVTREE_SERVER" : "--server")
                         + "; give --store URL, or with a token of the role admin --store https://HOST?token='${env:REVTREE_TOKEN}'");
+    }
+
+    /** Returns whether the command takes overdue commits back, so that it need not ask the user to. */
+    protected boolean keepsDeadlines() {
+        return false;
+    }
+
+    /** Names the overdue commits of a store on stderr, once. If no commit waits, that is one call of the store. Never fails. */
+    final void noteOverdue(Supplier<Confirmations> confirmations) {
+        if (hasLookedForOverdue || keepsDeadlines()) {
+            return;
+        }
+        hasLookedForOverdue = true;
+        try {
+            List<DeadlineStatus> overdue = confirmations.get().unconfirmed().stream()
+                    .filter(DeadlineStatus::isOverdue)
+                    .toList();
+            if (!overdue.isEmpty()) {
+                note(DeadlineLines.ids(overdue)
+                        + (overdue.size() == 1
+                                ? " was not confirmed in time, and is"
+                                : " were not confirmed in time, and are")
+                        + " overdue; " + nextCommand("unconfirmed") + " takes overdue commits back");
+            }
+        } catch (RuntimeException e) {
+            // The command was asked for something else, which may work without these records.
+        }
     }
 
     /** Returns the value of {@code --branch}. */

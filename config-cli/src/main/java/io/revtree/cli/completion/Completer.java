@@ -2,6 +2,7 @@ package io.revtree.cli.completion;
 
 import io.revtree.cli.command.TreeAddress;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.request.RefKind;
 import io.revtree.status.ReconcilerStatus;
@@ -159,6 +160,11 @@ final class Completer {
                 inTree(
                         word,
                         tree -> tree.service().reconcilers().list().stream().map(ReconcilerStatus::name));
+            case "COMMIT" ->
+                inTree(
+                        word,
+                        tree -> tree.service().confirmations().unconfirmed().stream()
+                                .map(status -> CommitLines.shortId(status.commit())));
             case "SIDE[:PATH]" -> sides(word);
             case "FIELD" -> fields(word, false);
             case "FIELD=VALUE" -> fields(word, true);

@@ -1,6 +1,7 @@
 package io.revtree.cli.format;
 
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.cli.terminal.Style;
 import io.revtree.cli.terminal.Text;
 
@@ -13,7 +14,12 @@ public final class CommitLines {
 
     /** Returns the first 12 digits of the id, which are unique in practice. */
     public static String shortId(Commit commit) {
-        return commit.id().toString().substring(0, SHORT_DIGITS);
+        return shortId(commit.id());
+    }
+
+    /** Returns the first 12 digits of an id. */
+    public static String shortId(CommitId id) {
+        return id.toString().substring(0, SHORT_DIGITS);
     }
 
     /** Returns a line with the short id, time, author and the first line of the message. */

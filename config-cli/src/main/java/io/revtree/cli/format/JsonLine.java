@@ -30,10 +30,22 @@ public final class JsonLine {
      * @return the text, without a line break
      */
     public static String of(Members members) {
-        StringWriter text = new StringWriter();
-        try (JsonWriter line = new JsonWriter(text)) {
+        return whole(line -> {
             members.write(line.beginObject());
             line.endObject();
+        });
+    }
+
+    /**
+     * Returns the text of an object that its writer begins and ends.
+     *
+     * @param object writes the object
+     * @return the text, without a line break
+     */
+    public static String whole(Members object) {
+        StringWriter text = new StringWriter();
+        try (JsonWriter line = new JsonWriter(text)) {
+            object.write(line);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // a StringWriter does not throw
         }

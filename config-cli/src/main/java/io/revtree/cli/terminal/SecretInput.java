@@ -41,10 +41,9 @@ public final class SecretInput {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the stream of the process can be a terminal
     private static boolean isTerminal(Terminal terminal) throws InterruptedException {
         try {
-            return terminal.in() == System.in && shell(IS_TERMINAL, "").start().waitFor() == 0;
+            return terminal.isOfProcess() && shell(IS_TERMINAL, "").start().waitFor() == 0;
         } catch (IOException e) {
             return false; // There is no shell.
         }

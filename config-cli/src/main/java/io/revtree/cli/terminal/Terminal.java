@@ -61,6 +61,21 @@ public record Terminal(
         lines.flush();
     }
 
+    /** Prints one line on stderr, unless that is closed. The work of the caller matters more than the line. */
+    public void errorLineIfOpen(String line) {
+        try {
+            errorLine(line);
+        } catch (Output.NotWrittenException | Output.ReaderGoneException e) {
+            // Nobody is there to be told.
+        }
+    }
+
+    /** Returns whether the command has the process to itself, with its signals and its controlling terminal. */
+    @SuppressWarnings("ReferenceEquality") // a command inside another program has other streams
+    public boolean isOfProcess() {
+        return in == System.in;
+    }
+
     /** Returns the value of a variable; null if it is unset or empty. */
     public @Nullable String variable(String name) {
         String value = environment.get(name);

@@ -12,6 +12,8 @@ import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.confirm.ConfirmedCommit;
+import io.revtree.cli.confirm.DeadlineOptions;
 import io.revtree.cli.format.ConflictLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
@@ -31,7 +33,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** A command that makes one commit and prints its id, or with {@code --dry-run} prints what the commit would change. */
+/**
+ * A command that makes one commit and prints its id, or with {@code --dry-run} prints what the commit would change. With a deadline on a
+ * store, it goes on until the commit is confirmed or taken back.
+ */
 public abstract class CommitCommand extends ServiceCommand {
 
     private static final int TYPED_MAX = 200;
@@ -60,6 +65,9 @@ public abstract class CommitCommand extends ServiceCommand {
     @Mixin
     private KeyFileOption key = new KeyFileOption();
 
+    @Mixin
+    private DeadlineOptions deadline = new DeadlineOptions();
+
     /** Creates a command, whose options picocli sets. */
     protected CommitCommand() {}
 
@@ -85,6 +93,7 @@ public abstract class CommitCommand extends ServiceCommand {
 
     /** Opens the tree for the commit. */
     protected final TreeConnection open() {
+        deadline.check();
         return openToCommit(author, key, dryRun);
     }
 
@@ -97,7 +106,8 @@ public abstract class CommitCommand extends ServiceCommand {
     protected final WriteOptions options(@Nullable String otherwise, Choices choices, boolean isCounted) {
         int changesMax = dryRun ? Integer.MAX_VALUE : isCounted ? 1 : 0;
         return new WriteOptions(message == null ? otherwise : message, dryRun, expect.id(), choices, changesMax, null)
-                .waiving(ignoresRules(), false);
+                .waiving(ignoresRules(), false)
+                .confirming(deadline.deadline());
     }
 
     /**
@@ -127,10 +137,21 @@ public abstract class CommitCommand extends ServiceCommand {
         return null;
     }
 
-    /** Makes a write, and prints its outcome or the reasons of its refusal. */
+    /**
+     * Makes a write, and prints its outcome or the reasons of its refusal. If this process keeps the deadline of the commit, this returns
+     * once the commit is confirmed, and throws if it is taken back.
+     */
     protected final void commit(TreeConnection tree, Output out, Supplier<Outcome> write) {
         try {
-            print(write.get(), tree, out);
+            if (deadline.deadline() == null || dryRun) {
+                print(write.get(), tree, out);
+            } else {
+                new ConfirmedCommit(tree.service(), address(), terminal(), this::nextCommand)
+                        .make(write, deadline.isDetached(), outcome -> {
+                            print(outcome, tree, out);
+                            out.flush();
+                        });
+            }
         } catch (MergeConflictException e) {
             int count = new ConflictLines(tree.json(), out).print(e.conflicts());
             out.flush();

@@ -1,0 +1,24 @@
+package io.revtree.cli.confirm;
+
+import io.revtree.status.Confirmations;
+import io.revtree.status.DeadlineStatus;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+
+/** The {@code rollback} command, which takes a waiting commit back before its deadline. */
+@Command(
+        name = "rollback",
+        description = {
+            "Take back a commit that waits for its confirmation, and print the id of the new commit.",
+            "Values that others have changed since stay, and are listed on stderr. The exit code is 1 if the commit was"
+                    + " confirmed before; use revert for such a commit. Afterwards, other commits that are overdue are"
+                    + " taken back."
+        },
+        footer = {"", "Examples:", "  revtree rollback", "  revtree rollback 3f9a0c"})
+public final class RollbackCommand extends DecidingCommand {
+
+    @Override
+    DeadlineStatus decide(Confirmations confirmations, @Nullable String revision) {
+        return confirmations.rollback(revision);
+    }
+}
