@@ -19,6 +19,8 @@ module io.revtree {
             io.revtree.service;
     exports io.revtree.align to
             io.revtree.service;
+    exports io.revtree.deadline to
+            com.google.protobuf;
     exports io.revtree.index to
             com.google.protobuf;
     exports io.revtree.lease to

@@ -9,7 +9,6 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.hooks.Worktree;
 import io.revtree.index.HistoryIndex;
-import io.revtree.ledger.Ledgers;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Settings;
@@ -45,32 +44,26 @@ public class ConfigBranch extends TreeEditor {
 
     private final Repository repository;
     private final HistoryIndex index;
-    private final Ledgers ledgers;
+    private final RootParts parts;
     private final Branch branch;
     private final BranchWatchers watches;
     private final CommitOptions options;
     private final BranchWriter writer;
     private final RetriedTransaction transactions;
 
-    ConfigBranch(Repository repository, HistoryIndex index, Ledgers ledgers, Branch branch, BranchWatchers watches) {
-        this(repository, index, ledgers, branch, watches, CommitOptions.standard());
+    ConfigBranch(RootParts parts, Branch branch, BranchWatchers watches) {
+        this(parts, branch, watches, CommitOptions.standard());
         if (repository.settings().follow()) {
             watches.follow(branch);
         }
     }
 
     /** Creates another view of a branch, which does not follow other processes by itself. */
-    ConfigBranch(
-            Repository repository,
-            HistoryIndex index,
-            Ledgers ledgers,
-            Branch branch,
-            BranchWatchers watches,
-            CommitOptions options) {
+    ConfigBranch(RootParts parts, Branch branch, BranchWatchers watches, CommitOptions options) {
         super(options.isStrict());
-        this.repository = repository;
-        this.index = index;
-        this.ledgers = ledgers;
+        this.parts = parts;
+        this.repository = parts.repository();
+        this.index = parts.index();
         this.branch = branch;
         this.watches = watches;
         this.options = options;
@@ -93,7 +86,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public ConfigBranch with(CommitOptions more) {
         checkOpen();
-        return new ConfigBranch(repository, index, ledgers, branch, watches, more.or(options));
+        return new ConfigBranch(parts, branch, watches, more.or(options));
     }
 
     /**
@@ -340,7 +333,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public PreparedCommit prepareUpgradeSchema(String message) {
         checkOpen();
-        return writer.schemaUpgrade(message, () -> ledgers.follow(name()));
+        return writer.schemaUpgrade(message, () -> parts.followSchema(name()));
     }
 
     /**

@@ -2,13 +2,11 @@ package io.revtree;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import io.revtree.commit.Branches;
 import io.revtree.gc.Housekeeping;
+import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.index.HistoryIndex;
 import io.revtree.index.SpanSizes;
-import io.revtree.ledger.Ledger;
-import io.revtree.ledger.Ledgers;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.repository.HistorySearch;
 import io.revtree.repository.MetaRef;
@@ -49,14 +47,13 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
     private final HistoryIndex index;
-    private final Ledgers ledgers;
-    private final Branches branches;
+    private final RootParts parts;
 
-    private ConfigRoot(Repository repository, HistoryIndex index, Ledgers ledgers, Branches branches) {
-        super(repository, index, ledgers, branches.openFirst(), new BranchWatchers(repository));
-        this.index = index;
-        this.ledgers = ledgers;
-        this.branches = branches;
+    private ConfigRoot(RootParts parts) {
+        super(parts, parts.branches().openFirst(), new BranchWatchers(parts.repository()));
+        this.parts = parts;
+        this.index = parts.index();
+        Repository repository = parts.repository();
         BranchWatchers watches = watches();
         repository.settings().observer().opened(() -> statistics(repository, watches));
     }
@@ -734,7 +731,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the reconcilers
      */
     public Reconcilers reconcilers() {
-        return ledgers;
+        return parts.ledgers();
     }
 
     /**
@@ -754,7 +751,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the means to list, confirm and take back
      */
     public Confirmations confirmations(String caller) {
-        throw new UnsupportedOperationException();
+        return parts.deadlines().of(CommitInfo.checkAuthor(caller));
     }
 
     /**
@@ -764,7 +761,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the registration; the work ends when all of them are closed, or the root is
      */
     public Registration keepDeadlines() {
-        return () -> {};
+        repository().checkOpen();
+        return parts.deadlines().keepAll();
     }
 
     /**
@@ -863,7 +861,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     // Each of these refuses a root that is closed, as repository() does.
 
     private RootBranches rootBranches() {
-        return new RootBranches(repository(), index, ledgers, branches, watches());
+        repository().checkOpen();
+        return new RootBranches(parts, watches());
     }
 
     private Tags tagRefs() {
@@ -888,6 +887,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         private final @Nullable Schema schema;
         private Settings settings = Settings.standard();
         private SpanSizes spanSizes = SpanSizes.STANDARD;
+        private boolean keepsDeadlines;
 
         private Builder(KvStore store, @Nullable Schema schema) {
             this.store = store;
@@ -1032,6 +1032,18 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
+         * Sets whether the root {@link ConfigRoot#keepDeadlines() keeps the deadlines} of all commits while it is open. The default is
+         * {@code false}: it then keeps only those of its own commits.
+         *
+         * @param keep whether to keep them
+         * @return this builder
+         */
+        public Builder keepDeadlines(boolean keep) {
+            keepsDeadlines = keep;
+            return this;
+        }
+
+        /**
          * Sets the executor that calls listeners. The default is up to 16 threads of the root's own, which end when
          * idle. Its tasks are short, except that a listener can block a thread for as long as it runs.
          *
@@ -1172,10 +1184,11 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         private ConfigRoot root(Repository repository) {
-            HistoryIndex index = new HistoryIndex(repository, spanSizes);
-            Branches branches = new Branches(repository, index);
-            Ledger.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
-            return new ConfigRoot(repository, index, new Ledgers(repository, branches, views), branches);
+            ConfigRoot root = new ConfigRoot(RootParts.of(repository, spanSizes));
+            if (keepsDeadlines) {
+                Registration unused = root.keepDeadlines();
+            }
+            return root;
         }
 
         private TreeOpener opening() {

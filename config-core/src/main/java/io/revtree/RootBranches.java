@@ -1,8 +1,6 @@
 package io.revtree;
 
 import io.revtree.commit.Branches;
-import io.revtree.index.HistoryIndex;
-import io.revtree.ledger.Ledgers;
 import io.revtree.repository.Repository;
 import io.revtree.watch.BranchWatchers;
 import java.time.Duration;
@@ -14,31 +12,28 @@ import java.time.Duration;
 final class RootBranches {
 
     private final Repository repository;
-    private final HistoryIndex index;
-    private final Ledgers ledgers;
+    private final RootParts parts;
     private final Branches branches;
     private final BranchWatchers watches;
 
-    RootBranches(
-            Repository repository, HistoryIndex index, Ledgers ledgers, Branches branches, BranchWatchers watches) {
-        this.repository = repository;
-        this.index = index;
-        this.ledgers = ledgers;
-        this.branches = branches;
+    RootBranches(RootParts parts, BranchWatchers watches) {
+        this.parts = parts;
+        this.repository = parts.repository();
+        this.branches = parts.branches();
         this.watches = watches;
     }
 
     ConfigBranch open(String name) {
-        return new ConfigBranch(repository, index, ledgers, branches.open(name), watches);
+        return new ConfigBranch(parts, branches.open(name), watches);
     }
 
     /** Returns the target of one merge, which the root does not follow. */
     ConfigBranch openToMergeInto(String name, CommitOptions options) {
-        return new ConfigBranch(repository, index, ledgers, branches.openToMergeInto(name), watches, options);
+        return new ConfigBranch(parts, branches.openToMergeInto(name), watches, options);
     }
 
     ConfigBranch create(String name, String revision) {
-        return new ConfigBranch(repository, index, ledgers, branches.create(name, repository.find(revision)), watches);
+        return new ConfigBranch(parts, branches.create(name, repository.find(revision)), watches);
     }
 
     void delete(String name, Duration grace) {

@@ -19,11 +19,13 @@ import io.revtree.thread.SystemCalls;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,7 @@ public final class Branch {
     private final Publisher publisher;
     private final CommitReports reports;
     private final CommitFollower follower;
+    private final Supplier<DeadlineGuard> deadlines;
     private final Hooks hooks;
     private final Checks checks;
     private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
@@ -75,7 +78,13 @@ public final class Branch {
      * @param value the value of its ref, which was just read
      * @throws RevisionNotFoundException if the branch does not exist any more
      */
-    Branch(Repository repository, String name, byte[] value, CommitFollower follower) {
+    Branch(
+            Repository repository,
+            String name,
+            byte[] value,
+            CommitFollower follower,
+            Supplier<DeadlineGuard> deadlines) {
+        this.deadlines = deadlines;
         this.follower = follower;
         this.repository = repository;
         this.store = repository.store();
@@ -114,12 +123,19 @@ public final class Branch {
     }
 
     /** Returns the tree of a head, which may be that of a draft, with the types of a context. */
-    Tree treeOf(BranchHead head, TreeContext context) {
+    public Tree treeOf(BranchHead head, TreeContext context) {
         return head.tree().in(context, head().tree());
     }
 
     /** Returns the commits that drafts may be based on and that are not in the store yet. */
-    Map<BlobId, CommitObject> unpublished() {
+    public Map<BlobId, CommitObject> unpublished() {
+        Map<BlobId, CommitObject> commits = new HashMap<>();
+        unpublishedHeads().forEach((id, head) -> commits.put(id, head.commit()));
+        return commits;
+    }
+
+    /** Returns the same commits with their trees. */
+    public Map<BlobId, BranchHead> unpublishedHeads() {
         return groupCommit.unpublished();
     }
 
@@ -197,6 +213,12 @@ public final class Branch {
      */
     public Draft commit(CommitInfo info, CommitAttempt attempt) {
         checks.refuseInCheck();
+        return info.deadline() == null
+                ? run(info, attempt)
+                : deadlines.get().commit(this, info, attempt, recorded -> run(info, recorded));
+    }
+
+    private Draft run(CommitInfo info, CommitAttempt attempt) {
         PendingCommit pending = groupCommit.enter(info, attempt);
         try {
             while (true) {
@@ -229,7 +251,8 @@ public final class Branch {
 
     /** Returns the result that an update of a head would have at the gate. Nothing is written. */
     ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
-        return drafter.preview(head, info, update);
+        return drafter.preview(
+                head, info, info.deadline() == null ? update : deadlines.get().admit(this, info, head, update));
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.revtree.commit;
 
+import io.revtree.gate.Findings;
 import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The update that a commit applies to a branch: a new commit, another schema, a merge or a fast-forward. */
@@ -20,10 +22,24 @@ public sealed interface BranchUpdate {
         return this instanceof FastForward forward ? forward.to.schema() : head;
     }
 
+    /** Returns the commit that a merge or a fast-forward brings; null for other updates. */
+    default @Nullable CommitObject secondParent() {
+        if (this instanceof Settlement settlement) {
+            return settlement.merged;
+        }
+        if (this instanceof Merge merge) {
+            return merge.merged;
+        }
+        return this instanceof FastForward forward ? forward.to : null;
+    }
+
     /** Returns the same update with another tree. A fast-forward becomes a merge, since its commit has its own tree. */
     default BranchUpdate with(Tree other) {
         if (this instanceof Merge merge) {
             return new Merge(other, merge.merged, merge.schema);
+        }
+        if (this instanceof Settlement settlement) {
+            return new Settlement(other, settlement.merged, settlement.body);
         }
         if (this instanceof Restart) {
             return new Restart(other);
@@ -73,4 +89,14 @@ public sealed interface BranchUpdate {
      * @param to the existing commit
      */
     record FastForward(Tree tree, CommitObject to) implements BranchUpdate {}
+
+    /**
+     * New commit that ends a deadline: the way back, or the merge commit of a confirmation. It keeps the schema, is made even if the tree
+     * equals that of the head, and no violation stops it.
+     *
+     * @param merged the second parent; null for none
+     * @param body returns the rest of the message, given the violations
+     */
+    record Settlement(Tree tree, @Nullable CommitObject merged, Function<Findings, String> body)
+            implements BranchUpdate {}
 }

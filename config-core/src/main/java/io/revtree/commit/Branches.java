@@ -10,6 +10,7 @@ import io.revtree.refs.RefName;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -27,10 +28,16 @@ public final class Branches {
     private final Repository repository;
     private final CommitFollower follower;
     private final ConcurrentMap<String, Branch> open = new ConcurrentHashMap<>();
+    private volatile @Nullable DeadlineGuard deadlines;
 
     public Branches(Repository repository, CommitFollower follower) {
         this.follower = follower;
         this.repository = repository;
+    }
+
+    /** Lets commits have deadlines. The guard is set afterwards, because it commits to these branches itself. */
+    public void guardDeadlines(DeadlineGuard guard) {
+        deadlines = guard;
     }
 
     /**
@@ -61,7 +68,7 @@ public final class Branches {
                     "there is no branch '" + RefName.shown(name) + "'; there are " + names());
         }
         // Created outside of the map, which would block other branches while the store is read.
-        Branch opened = new Branch(repository, name, value, follower);
+        Branch opened = new Branch(repository, name, value, follower, () -> Objects.requireNonNull(deadlines));
         Branch before = open.putIfAbsent(name, opened);
         return before == null ? opened : before;
     }

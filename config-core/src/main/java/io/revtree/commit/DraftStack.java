@@ -1,6 +1,5 @@
 package io.revtree.commit;
 
-import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreLimits;
 import java.util.ArrayDeque;
@@ -82,12 +81,12 @@ final class DraftStack {
     }
 
     /** Returns the commits that were drafted and have not landed yet. */
-    Map<BlobId, CommitObject> unpublished() {
-        Map<BlobId, CommitObject> commits = new HashMap<>();
+    Map<BlobId, BranchHead> unpublished() {
+        Map<BlobId, BranchHead> commits = new HashMap<>();
         List<PendingCommit> batch = publishing;
         Stream.concat(batch == null ? Stream.of() : batch.stream(), ready.stream())
-                .map(pending -> pending.draft().next().commit())
-                .forEach(commit -> commits.put(commit.id(), commit));
+                .map(pending -> pending.draft().next())
+                .forEach(next -> commits.put(next.commit().id(), next));
         return commits;
     }
 

@@ -92,6 +92,10 @@ final class Drafter {
     private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         BranchUpdate update = allowed(base, wanted);
         Settled next = settle(base, info, update);
+        if (update instanceof BranchUpdate.Settlement settlement) {
+            String body = settlement.body().apply(gate.findings(candidate(base, info, next)));
+            return commit(base, info.saying(info.message() + body), next, settlement.merged());
+        }
         if (!gate.isOpenTo(info, next.schema()) || !next.ofSecrets().isEmpty()) {
             gate.pass(candidate(base, info, next));
         }
@@ -103,7 +107,7 @@ final class Drafter {
         }
         return update instanceof BranchUpdate.FastForward forward
                 ? fastForward(base, forward)
-                : commit(base, info, next, update instanceof BranchUpdate.Merge merge ? merge.merged() : null);
+                : commit(base, info, next, update.secondParent());
     }
 
     /** Makes a merge of a fast-forward if there are rules or checks: listeners would get each unchecked commit on its way. */
@@ -129,6 +133,8 @@ final class Drafter {
             schema = Objects.requireNonNullElseGet(
                     merge.schema(),
                     () -> repository.schemas().next(merge.merged().schema()));
+        } else if (update instanceof BranchUpdate.Settlement) {
+            schema = repository.schemas().next(parent.schema());
         } else {
             BlobId upgraded = update instanceof BranchUpdate.Upgrade
                     ? repository.schemas().upgraded(parent.schema())
@@ -155,6 +161,7 @@ final class Drafter {
                         landed.get().tree());
         // An old plain value that is restored can turn out to be the secret that the head has.
         boolean moves = update instanceof BranchUpdate.Merge
+                || update instanceof BranchUpdate.Settlement
                 || !schema.equals(parent.schema())
                 || !sealed.tree().id().equals(base.tree().id());
         return new Settled(sealed.tree(), schema, moves, sealed.violations());

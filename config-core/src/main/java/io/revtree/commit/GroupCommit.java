@@ -4,7 +4,6 @@ import io.revtree.CommitWithdrawnException;
 import io.revtree.ContentionException;
 import io.revtree.UnknownCommitException;
 import io.revtree.history.CommitInfo;
-import io.revtree.history.CommitObject;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreLimits;
 import io.revtree.thread.SystemCalls;
@@ -90,7 +89,7 @@ final class GroupCommit {
     }
 
     /** Returns the commits that were drafted here and have not landed yet. Drafts are based on them. */
-    Map<BlobId, CommitObject> unpublished() {
+    Map<BlobId, BranchHead> unpublished() {
         synchronized (lock) {
             return drafts.unpublished();
         }

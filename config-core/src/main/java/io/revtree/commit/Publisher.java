@@ -157,6 +157,7 @@ final class Publisher {
             Consumer<Draft> announcer = only.attempt.announcer();
             try {
                 if (announcer != null) {
+                    leader.interrupted |= Thread.interrupted();
                     announcer.accept(only.draft());
                 }
                 return true;

@@ -143,7 +143,9 @@ public final class SideBranch {
     private Branch branchAt(byte[] value) {
         Branch known = branch.get();
         if (known == null) {
-            Branch opened = new Branch(repository, name, value, CommitFollower.NONE);
+            Branch opened = new Branch(repository, name, value, CommitFollower.NONE, () -> {
+                throw new IllegalStateException("a side commit has no deadline");
+            });
             return Objects.requireNonNullElse(branch.compareAndExchange(null, opened), opened);
         }
         if (!Arrays.equals(value, known.head().value())) {

@@ -37,11 +37,13 @@ public final class Findings implements Violations {
         remedy = count == 0 ? "" : text;
     }
 
-    synchronized List<Violation> listed() {
+    /** Returns the first violations. */
+    public synchronized List<Violation> listed() {
         return List.copyOf(listed);
     }
 
-    synchronized long count() {
+    /** Returns the number of all violations. */
+    public synchronized long count() {
         return count;
     }
 

@@ -62,7 +62,12 @@ public final class Gate {
         if (expected != null && !expected.equals(changeId(commit))) {
             throw new UnexpectedChangeException(expected, preview(commit));
         }
-        checks.of(commit, stored, timeLimit).refuseAny();
+        findings(commit).refuseAny();
+    }
+
+    /** Returns the violations of a commit. */
+    public Findings findings(Candidate commit) {
+        return checks.of(commit, stored, timeLimit);
     }
 
     /**
@@ -71,7 +76,7 @@ public final class Gate {
      * @throws io.revtree.RejectedChangeException if a check throws or takes too long
      */
     public ConfigPreview preview(Candidate commit) {
-        Findings findings = checks.of(commit, stored, timeLimit);
+        Findings findings = findings(commit);
         return new ConfigPreview(
                 secrets.changesWithoutPlain(commit.schemaAfter(), commit.before(), commit.after()),
                 List.of(),

@@ -322,7 +322,12 @@ public final class Repository {
 
     /** Returns a stored tree with types that have all of its commit's schema, under the names that all processes see. */
     public Tree withStoredNames(CommitObject commit, Tree tree) {
-        return tree.in(contexts.forRules(commit.schema()));
+        return tree.in(storedContext(commit.schema()));
+    }
+
+    /** Returns types that have all of a stored schema, under the names that all processes see. */
+    public TreeContext storedContext(BlobId schema) {
+        return contexts.forRules(schema);
     }
 
     /** Returns the context for the trees of commits that link a schema. */

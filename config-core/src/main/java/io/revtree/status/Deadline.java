@@ -36,7 +36,7 @@ public record Deadline(Duration within, @Nullable String reconciler) {
      * @return the text
      */
     public static String text(Duration time) {
-        long seconds = Math.abs(time.getSeconds());
+        long seconds = Math.abs(time.toSeconds());
         return (time.isNegative() ? "-" : "")
                 + (seconds >= 3600 ? seconds / 3600 + "h" : "")
                 + (seconds / 60 % 60 > 0 ? seconds / 60 % 60 + "m" : "")

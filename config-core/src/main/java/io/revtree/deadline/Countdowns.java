@@ -1,0 +1,67 @@
+package io.revtree.deadline;
+
+import io.revtree.deadline.DeadlineProtos.Entry;
+import io.revtree.repository.Repository;
+import io.revtree.thread.SystemCalls;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The ages of waiting commits, as this process counts them. If it saw a commit arrive, only its monotonic clock counts. Otherwise the
+ * recorded time does, as far as it agrees with what the process has seen. Thread-safe.
+ */
+final class Countdowns {
+    /** Longest time between two looks in which a commit counts as seen to arrive. */
+    private static final long WITNESS_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** The moment at which a commit was first seen on its branch, and the most that it can have waited by then. */
+    private record Sighting(long nanos, long earlierMicrosMax) {}
+
+    private final Repository repository;
+    private final Map<String, Sighting> sightings = new HashMap<>();
+    private boolean hasLooked;
+    private long lookedNanos;
+
+    Countdowns(Repository repository) {
+        this.repository = repository;
+    }
+
+    /** Notes that a commit of this process has just landed. */
+    synchronized void landed(String transaction) {
+        sightings.put(transaction, new Sighting(SystemCalls.nanoTime(), 0));
+    }
+
+    /** Notes that a look, which began at a moment, has found these commits waiting, and no others. */
+    synchronized void looked(long beganNanos, Set<String> waiting) {
+        waiting.forEach(this::sighting);
+        sightings
+                .entrySet()
+                .removeIf(each -> !waiting.contains(each.getKey()) && each.getValue().nanos - beganNanos < 0);
+        hasLooked = true;
+        lookedNanos = beganNanos;
+    }
+
+    /** Returns the time for which a landed commit has waited. */
+    long ageMicros(Entry entry) {
+        Sighting first = sighting(entry.getTransaction());
+        long seen = TimeUnit.NANOSECONDS.toMicros(SystemCalls.nanoTime() - first.nanos);
+        long earlier = repository.now() - entry.getTime() - seen;
+        return seen + Math.max(0, Math.min(earlier, first.earlierMicrosMax));
+    }
+
+    /** Returns the time until the deadline of a landed commit; 0 if it is over. */
+    long leftMicros(Entry entry) {
+        return Math.max(0, entry.getWithin() - ageMicros(entry));
+    }
+
+    private synchronized Sighting sighting(String transaction) {
+        long now = SystemCalls.nanoTime();
+        long unseenNanos = hasLooked ? now - lookedNanos : Long.MAX_VALUE;
+        return sightings.computeIfAbsent(
+                transaction,
+                absent -> new Sighting(
+                        now, unseenNanos < WITNESS_NANOS ? 0 : TimeUnit.NANOSECONDS.toMicros(unseenNanos)));
+    }
+}

@@ -1,0 +1,58 @@
+package io.revtree.deadline;
+
+import io.revtree.Registration;
+import io.revtree.commit.Branches;
+import io.revtree.ledger.Ledgers;
+import io.revtree.repository.Repository;
+import io.revtree.status.Confirmations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The commits with deadlines of an open tree. This does not ask the store until one is made or asked for. Thread-safe.
+ *
+ * <ol>
+ *   <li>{@link Recorder} writes a record, and tags that hold history, before each try of the commit goes out.
+ *   <li>{@link Whereabouts} tells any process whether it has landed, however late that process comes.
+ *   <li>{@link Settler} decides by a transaction on the record, for a caller or for the {@link Keeper}.
+ *   <li>{@link TakeBack} commits the tree that {@link WayBack} computes. Then the record ends, and its tags are deleted.
+ * </ol>
+ */
+public final class Deadlines {
+    private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);
+
+    private final Repository repository;
+    private final DeadlineRecords records;
+    private final Countdowns countdowns;
+    private final Settler settler;
+    private final Keeper keeper;
+
+    /** Lets the commits of some branches have deadlines. */
+    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, TakeBackListener listener) {
+        this.repository = repository;
+        this.records = new DeadlineRecords(repository);
+        this.countdowns = new Countdowns(repository);
+        this.settler = new Settler(repository, records, countdowns, branches, ledgers, listener);
+        this.keeper = new Keeper(repository, records, countdowns, settler);
+        branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));
+    }
+
+    /** Returns the requests of one caller. */
+    public Confirmations of(String caller) {
+        return new Requests(repository, records, countdowns, settler, keeper, caller);
+    }
+
+    /** Keeps all deadlines of the tree until the registration is closed. */
+    public Registration keepAll() {
+        return keeper.keepAll();
+    }
+
+    /** Removes recorded errors after a change of the schema, which may have made secrets of values in them. A failure is only logged. */
+    public void followSchema() {
+        try {
+            records.forgetErrors();
+        } catch (RuntimeException e) {
+            LOG.warn("The records of deadlines keep their errors: {}", e.toString());
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.revtree.deadline;
+
+import io.revtree.ConfigException;
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
+import io.revtree.UnreadableTreeException;
+import io.revtree.commit.Branch;
+import io.revtree.commit.BranchHead;
+import io.revtree.commit.BranchUpdate;
+import io.revtree.commit.CommitAttempt;
+import io.revtree.commit.DeadlineGuard;
+import io.revtree.commit.Draft;
+import io.revtree.deadline.DeadlineProtos.Entry;
+import io.revtree.history.CommitInfo;
+import io.revtree.history.CommitObject;
+import io.revtree.history.Commits;
+import io.revtree.ledger.Ledgers;
+import io.revtree.refs.SideRefs;
+import io.revtree.refs.StoreMeta;
+import io.revtree.repository.Repository;
+import io.revtree.repository.Schemas;
+import io.revtree.status.Deadline;
+import io.revtree.store.BlobId;
+import io.revtree.store.StoreException;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records each commit with a deadline before it goes out, and hands it to the keeper. Thread-safe. */
+final class Recorder implements DeadlineGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
+    private static final int SUBJECT_CHARS_MAX = 200;
+
+    private final Repository repository;
+    private final DeadlineRecords records;
+    private final Countdowns countdowns;
+    private final Keeper keeper;
+    private final Ledgers ledgers;
+
+    Recorder(Repository repository, DeadlineRecords records, Countdowns countdowns, Keeper keeper, Ledgers ledgers) {
+        this.repository = repository;
+        this.records = records;
+        this.countdowns = countdowns;
+        this.keeper = keeper;
+        this.ledgers = ledgers;
+    }
+
+    @Override
+    public BranchUpdate admit(Branch branch, CommitInfo info, BranchHead head, BranchUpdate update) {
+        checkDeadline(branch, info);
+        return withOneParent(branch, head, update);
+    }
+
+    @Override
+    public Draft commit(Branch branch, CommitInfo info, CommitAttempt attempt, Function<CommitAttempt, Draft> commit) {
+        checkDeadline(branch, info);
+        Recorded recorded = new Recorded(branch, info, attempt);
+        Draft landed = commit.apply(recorded);
+        Entry entry = recorded.entry;
+        if (entry != null && landed.next() != landed.base()) {
+            holdForOlderPrograms(entry, landed.next().commit());
+        }
+        return landed;
+    }
+
+    private void checkDeadline(Branch branch, CommitInfo info) {
+        if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
+            throw new UnreadableTreeException(
+                    "a commit with a deadline needs format version 2, and the tree has version 1; run revtree upgrade first");
+        }
+        String reconciler = Objects.requireNonNull(info.deadline()).reconciler();
+        if (reconciler != null) {
+            ledgers.checkWorksOn(reconciler, branch.name());
+        }
+    }
+
+    /** Returns a merge as a commit with one parent, so that the merged commits count as merged only once it is confirmed. */
+    private BranchUpdate withOneParent(Branch branch, BranchHead head, BranchUpdate update) {
+        Schemas schemas = repository.schemas();
+        BlobId schema = head.commit().schema();
+        if (update instanceof BranchUpdate.Upgrade
+                || !schemas.next(update.schemaOr(schema)).equals(schemas.next(schema))) {
+            throw new DeadlineException(
+                    FaultKind.INVALID,
+                    "this commit changes the schema of branch '" + branch.name()
+                            + "', which cannot be taken back; change the schema first, without a deadline");
+        }
+        CommitObject merged = update.secondParent();
+        if (merged == null) {
+            return update;
+        }
+        if (!update.tree().seal().id().equals(head.tree().id())) {
+            refuseOverlap(branch, head, merged);
+        }
+        return new BranchUpdate.Change(update.tree());
+    }
+
+    /** Refuses to merge commits that a waiting merge has brought. Confirming one merge would count those of the other as merged. */
+    private void refuseOverlap(Branch branch, BranchHead head, CommitObject merged) {
+        Commits commits = repository.commits().with(branch.unpublished());
+        for (Entry entry : records.read()) {
+            boolean isUndecided =
+                    entry.getState() == Entry.State.WAITING || entry.getState() == Entry.State.TAKING_BACK;
+            if (isUndecided
+                    && !entry.getMerged().isEmpty()
+                    && Whereabouts.has(commits, head.commit(), entry)
+                    && commits.descendsFrom(merged, commits.read(DeadlineRecords.id(entry.getMerged())))) {
+                throw new DeadlineException(
+                        FaultKind.CONFLICT,
+                        "commit " + DeadlineRecords.id(entry.getCommit())
+                                + " has merged a part of this, and is not confirmed; confirm it or take it back first");
+            }
+        }
+    }
+
+    /** Tags the commit itself, because a running pruner of release 0.2 keeps only tagged commits, and not those after them. */
+    private void holdForOlderPrograms(Entry entry, CommitObject commit) {
+        try {
+            records.hold(entry, "/commit", commit);
+        } catch (ConfigException | StoreException e) {
+            LOG.debug("commit {} is only held by the tag of its parent", commit.id(), e);
+        }
+    }
+
+    /** An attempt that is recorded anew on each head. */
+    private final class Recorded implements CommitAttempt {
+        private final Branch branch;
+        private final CommitInfo info;
+        private final CommitAttempt attempt;
+
+        /** The commit that the newest draft has merged, and the newest record. */
+        private volatile @Nullable CommitObject merged;
+
+        private volatile @Nullable Entry entry;
+
+        Recorded(Branch branch, CommitInfo info, CommitAttempt attempt) {
+            this.branch = branch;
+            this.info = info;
+            this.attempt = attempt;
+        }
+
+        @Override
+        public BranchUpdate onto(BranchHead head) {
+            BranchUpdate update = attempt.onto(head);
+            merged = update.secondParent();
+            return withOneParent(branch, head, update);
+        }
+
+        @Override
+        public @Nullable CommitObject madeOn() {
+            return attempt.madeOn();
+        }
+
+        @Override
+        public Consumer<Draft> announcer() {
+            Consumer<Draft> inner = attempt.announcer();
+            return inner == null ? this::record : inner.andThen(this::record);
+        }
+
+        private void record(Draft draft) {
+            Deadline deadline = Objects.requireNonNull(info.deadline());
+            CommitObject commit = draft.next().commit();
+            CommitObject second = merged;
+            Entry previous = entry;
+            Entry.Builder next = Entry.newBuilder()
+                    .setTransaction(info.transaction().toString())
+                    .setAttempt(previous == null ? 1 : previous.getAttempt() + 1)
+                    .setBranch(branch.name())
+                    .setHead(DeadlineRecords.bytes(draft.base().commit().id()))
+                    .setBirth(draft.base().birth())
+                    .setCommit(DeadlineRecords.bytes(commit.id()))
+                    .setSequence(commit.sequence())
+                    .setAuthor(commit.author())
+                    .setSubject(DeadlineRecords.line(commit.message(), SUBJECT_CHARS_MAX))
+                    .setTime(repository.now())
+                    .setWithin(TimeUnit.MICROSECONDS.convert(deadline.within()))
+                    .setReconciler(Objects.requireNonNullElse(deadline.reconciler(), ""));
+            if (second != null) {
+                next.setMerged(DeadlineRecords.bytes(second.id()));
+            }
+            Entry written = next.build();
+            entry = written;
+
+            records.put(written);
+            // From here on, the commit may land even if this thread never hears of it.
+            keeper.adopt(written.getTransaction());
+            records.hold(written, SideRefs.SINCE, draft.base().commit());
+            if (second != null) {
+                records.hold(written, "/merged", second);
+            }
+        }
+
+        @Override
+        public void landed(BranchHead before, BranchHead after) {
+            countdowns.landed(info.transaction().toString());
+            attempt.landed(before, after);
+        }
+    }
+}

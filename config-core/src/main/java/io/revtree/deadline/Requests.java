@@ -1,0 +1,269 @@
+package io.revtree.deadline;
+
+import io.revtree.CommitId;
+import io.revtree.ConfigException;
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
+import io.revtree.deadline.DeadlineProtos.Entry;
+import io.revtree.deadline.DeadlineProtos.Entry.State;
+import io.revtree.history.CommitObject;
+import io.revtree.repository.Repository;
+import io.revtree.status.Confirmations;
+import io.revtree.status.Deadline;
+import io.revtree.status.DeadlineStatus;
+import io.revtree.store.StoreException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The requests of one caller about commits with deadlines. Thread-safe. */
+final class Requests implements Confirmations {
+    private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
+    private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{8,64}");
+    private static final int LISTED_MAX = 10;
+
+    private final Repository repository;
+    private final DeadlineRecords records;
+    private final Countdowns countdowns;
+    private final Settler settler;
+    private final Keeper keeper;
+    private final String caller;
+
+    Requests(
+            Repository repository,
+            DeadlineRecords records,
+            Countdowns countdowns,
+            Settler settler,
+            Keeper keeper,
+            String caller) {
+        this.repository = repository;
+        this.records = records;
+        this.countdowns = countdowns;
+        this.settler = settler;
+        this.keeper = keeper;
+        this.caller = caller;
+    }
+
+    @Override
+    public List<DeadlineStatus> unconfirmed() {
+        repository.checkOpen();
+        return !records.holdsAny()
+                ? List.of()
+                : round().landed().stream()
+                        .map(this::status)
+                        .sorted(Comparator.comparing(DeadlineStatus::deadline))
+                        .toList();
+    }
+
+    @Override
+    public DeadlineStatus status(@Nullable String revision) {
+        return status(find(revision));
+    }
+
+    @Override
+    public DeadlineStatus confirm(@Nullable String revision) {
+        Entry entry = find(revision);
+        Entry decided = present(entry, settler.confirm(entry, "confirmed by " + caller));
+        if (decided.getState() == State.TAKING_BACK || decided.getState() == State.TAKEN_BACK) {
+            throw lost(decided, "confirmed");
+        }
+        try {
+            return finish(decided);
+        } catch (ConfigException | StoreException e) {
+            // The commit stays, whoever adds its merge commit.
+            return status(decided.toBuilder()
+                    .setProblem(String.valueOf(e.getMessage()))
+                    .build());
+        }
+    }
+
+    @Override
+    public DeadlineStatus extend(@Nullable String revision, Duration more) {
+        if (more.isNegative() || more.isZero()) {
+            throw new IllegalArgumentException(
+                    "a deadline is extended by a positive time, not by " + Deadline.text(more));
+        }
+        Entry entry = find(revision);
+        if (entry.getState() != State.WAITING) {
+            throw lost(entry, "extended");
+        }
+        long longest = TimeUnit.MICROSECONDS.convert(Deadline.LONGEST);
+        long from = Math.max(entry.getWithin(), countdowns.ageMicros(entry));
+        if (from >= longest) {
+            throw new DeadlineException(
+                    FaultKind.CONFLICT,
+                    "commit " + id(entry) + " can wait for at most " + Deadline.text(Deadline.LONGEST)
+                            + "; confirm it or take it back");
+        }
+        Entry extended = present(
+                entry, settler.extend(entry, from + Math.min(longest - from, TimeUnit.MICROSECONDS.convert(more))));
+        if (extended.getState() != State.WAITING) {
+            throw lost(extended, "extended");
+        }
+        return status(extended);
+    }
+
+    @Override
+    public DeadlineStatus rollback(@Nullable String revision) {
+        Entry entry = find(revision);
+        Entry decided = present(entry, settler.takeBack(entry, "rolled back by " + caller));
+        if (decided.getState() == State.TAKING_BACK) {
+            keeper.adopt(decided.getTransaction()); // in case this try fails
+            decided = present(entry, settler.carryOut(decided));
+        }
+        if (decided.getState() != State.TAKEN_BACK) {
+            throw lost(decided, "taken back");
+        }
+        return finish(decided);
+    }
+
+    @Override
+    public List<DeadlineStatus> settle() {
+        List<RuntimeException> faults = new ArrayList<>();
+        List<Entry> ended = keeper.settle(round(), entry -> true, faults);
+        records.releaseTags();
+        for (RuntimeException fault : faults) {
+            if (Settler.isPassing(fault)) { // the others are in their records
+                throw fault;
+            }
+        }
+        return ended.stream().map(this::status).toList();
+    }
+
+    @Override
+    public @Nullable String keeper() {
+        repository.checkOpen();
+        return keeper.holder();
+    }
+
+    private DeadlineStatus finish(Entry decided) {
+        Entry ended = present(decided, settler.carryOut(decided));
+        try {
+            records.releaseTags();
+        } catch (ConfigException | StoreException e) {
+            LOG.debug("A keeper of deadlines will release the history of commit {}", id(ended), e);
+        }
+        return status(ended);
+    }
+
+    private Round round() {
+        repository.checkOpen();
+        return Round.read(repository, records);
+    }
+
+    private Entry find(@Nullable String revision) {
+        Round round = round();
+        if (revision == null) {
+            List<Entry> mine = round.landed().stream()
+                    .filter(entry -> entry.getAuthor().equals(caller))
+                    .toList();
+            if (mine.size() == 1) {
+                return mine.get(0);
+            }
+            throw mine.isEmpty()
+                    ? new DeadlineException(
+                            FaultKind.NOT_FOUND,
+                            "no commit of " + caller + " waits for a confirmation" + others(round.landed()))
+                    : new DeadlineException(
+                            FaultKind.INVALID,
+                            mine.size() + " commits of " + caller + " wait for a confirmation" + others(mine));
+        }
+
+        // The commit of a record that has ended may be pruned, so its id is not looked up.
+        List<Entry> known = Stream.concat(
+                        round.landed().stream(), round.all().stream().filter(DeadlineRecords::hasEnded))
+                .toList();
+        List<Entry> found =
+                ID.matcher(revision).matches() ? withId(known, revision.toLowerCase(Locale.ROOT)) : List.of();
+        if (found.size() == 1) {
+            return found.get(0);
+        }
+        String id = repository.find(revision).id().toString();
+        return withId(known, id).stream()
+                .findFirst()
+                .orElseThrow(() -> new DeadlineException(
+                        FaultKind.NOT_FOUND,
+                        "commit " + id + " does not wait for a confirmation" + others(round.landed())));
+    }
+
+    private static List<Entry> withId(List<Entry> entries, String digits) {
+        return entries.stream()
+                .filter(entry -> id(entry).toString().startsWith(digits))
+                .toList();
+    }
+
+    private static String others(List<Entry> waiting) {
+        return waiting.isEmpty()
+                ? ""
+                : waiting.stream()
+                        .limit(LISTED_MAX)
+                        .map(entry -> id(entry).toString().substring(0, 12) + " (" + entry.getAuthor() + ": "
+                                + DeadlineRecords.line(entry.getSubject(), 50) + ")")
+                        .collect(Collectors.joining(
+                                ", ", "; name one of ", waiting.size() > LISTED_MAX ? " and others" : ""));
+    }
+
+    private static Entry present(Entry before, @Nullable Entry after) {
+        if (after == null) {
+            throw new DeadlineException(
+                    FaultKind.NOT_FOUND, "commit " + id(before) + " does not wait for a confirmation any more");
+        }
+        return after;
+    }
+
+    /** Returns the exception that tells the loser of a race what has happened. */
+    private static DeadlineException lost(Entry entry, String wanted) {
+        String happened = switch (entry.getState()) {
+            case TAKEN_BACK ->
+                "it was taken back by commit " + DeadlineRecords.id(entry.getResult()) + " (" + reason(entry)
+                        + "); make the change again";
+            case TAKING_BACK -> "it is being taken back (" + reason(entry) + ")";
+            default -> "it stays (" + reason(entry) + ")" + (wanted.equals("taken back") ? "; revert it instead" : "");
+        };
+        return new DeadlineException(
+                FaultKind.CONFLICT, "commit " + id(entry) + " cannot be " + wanted + ": " + happened);
+    }
+
+    private DeadlineStatus status(Entry entry) {
+        if (entry.getState() == State.UNRECOGNIZED) {
+            throw new DeadlineException(
+                    FaultKind.CONFLICT, "a newer program has decided on commit " + id(entry) + "; use that one");
+        }
+        return new DeadlineStatus(
+                id(entry),
+                entry.getBranch(),
+                entry.getAuthor(),
+                entry.getSubject(),
+                DeadlineStatus.State.valueOf(entry.getState().name()),
+                CommitObject.instant(entry.getTime() + entry.getWithin()),
+                Duration.of(entry.getState() == State.WAITING ? countdowns.leftMicros(entry) : 0, ChronoUnit.MICROS),
+                orNull(entry.getReconciler()),
+                orNull(reason(entry)),
+                entry.getResult().isEmpty() ? null : new CommitId(DeadlineRecords.id(entry.getResult())),
+                orNull(entry.getProblem()));
+    }
+
+    private static String reason(Entry entry) {
+        return entry.getReason()
+                + (entry.getFailedTarget().isEmpty() ? "" : " at " + entry.getFailedTarget())
+                + (entry.getError().isEmpty() ? "" : ": " + entry.getError());
+    }
+
+    private static CommitId id(Entry entry) {
+        return new CommitId(DeadlineRecords.id(entry.getCommit()));
+    }
+
+    private static @Nullable String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

@@ -1,0 +1,280 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.status.DeadlineStatus;
+import io.revtree.status.DeadlineStatus.State;
+import io.revtree.store.KvStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+/** A commit with a deadline waits for one decision, which every process sees. */
+class ConfirmedCommitsTest extends WaitingCommits {
+    @Test
+    void aConfirmedCommitStays() {
+        String id = waitingVersion("2");
+        assertThat(bob().unconfirmed()).singleElement().satisfies(status -> {
+            assertThat(status.commit()).hasToString(id);
+            assertThat(status.author()).isEqualTo("anna");
+            assertThat(status.left()).isPositive().isLessThanOrEqualTo(TEN_MINUTES);
+        });
+
+        assertThat(bob().confirm(id.substring(0, 8)).reason()).isEqualTo("confirmed by bob");
+
+        assertThat(later(60).confirmations().settle()).isEmpty();
+        assertThat(other.refresh().commit().id()).hasToString(id);
+        assertThat(bob().unconfirmed()).isEmpty();
+        assertThat(deadlineTags()).isEmpty();
+    }
+
+    @Test
+    void anUnconfirmedCommitIsTakenBackOnceByItsAuthor() {
+        String id = waitingVersion("2");
+        assertThat(later(9).confirmations().settle()).isEmpty();
+
+        List<DeadlineStatus> ended = later(11).confirmations().settle();
+
+        assertThat(version()).isEmpty();
+        assertThat(result(ended.get(0)).author()).isEqualTo("anna");
+        assertThat(result(ended.get(0)).message()).isEqualTo("not confirmed within 10m: " + id);
+        assertThat(later(12).confirmations().settle()).isEmpty();
+        assertThat(other.refresh().commit().sequence()).isEqualTo(2);
+        assertThat(deadlineTags()).isEmpty();
+    }
+
+    @Test
+    void theRootOfACommitKeepsItsDeadline() throws InterruptedException {
+        CountDownLatch commits = new CountDownLatch(2);
+        root.watch("/adapters/0", event -> commits.countDown());
+
+        Sample.set(root.with(CommitOptions.standard().confirmWithin(Duration.ofSeconds(1))), "0", "2");
+
+        commits.await();
+        assertThat(version()).isEmpty();
+    }
+
+    @Test
+    void nothingWaitsIfNothingChanged() {
+        waitingVersion("");
+
+        assertThat(bob().unconfirmed()).isEmpty();
+        assertThat(store.readRef("heads/~deadlines")).isNull();
+    }
+
+    @Test
+    void theLoserIsToldWhatHappened() {
+        String confirmed = waitingVersion("2");
+        bob().confirm(confirmed);
+        String takenBack = waitingVersion("3");
+        CommitId wayBack = bob().rollback(takenBack).result();
+
+        assertThatThrownBy(() -> root.confirmations().rollback(confirmed))
+                .isInstanceOf(DeadlineException.class)
+                .hasMessageContaining("it stays (confirmed by bob)");
+        assertThatThrownBy(() -> root.confirmations().confirm(takenBack))
+                .hasMessageContaining("was taken back by commit " + wayBack + " (rolled back by bob)")
+                .matches(fault -> FaultKind.of(fault) == FaultKind.CONFLICT);
+        assertThatThrownBy(() -> root.confirmations().extend(takenBack, TEN_MINUTES))
+                .isInstanceOf(DeadlineException.class);
+        assertThat(root.confirmations().rollback(takenBack).result()).isEqualTo(wayBack);
+        assertThat(version()).isEqualTo("2");
+    }
+
+    @Test
+    void anOverdueCommitCanBeConfirmedUntilSomebodyTakesItBack() {
+        String id = waitingVersion("2");
+        ConfigRoot late = later(30);
+        assertThat(late.confirmations().status(id).isOverdue()).isTrue();
+
+        assertThat(late.confirmations().confirm(id).state()).isEqualTo(State.CONFIRMED);
+    }
+
+    @Test
+    void aDeadlineMovesToAtMostADayAfterTheCommit() {
+        String id = waitingVersion("2");
+        DeadlineStatus first = bob().status(id);
+
+        assertThat(bob().extend(id, TEN_MINUTES).deadline())
+                .isEqualTo(first.deadline().plus(TEN_MINUTES));
+        assertThat(later(15).confirmations().settle()).isEmpty();
+        assertThat(later(60).confirmations().extend(id, TEN_MINUTES).left())
+                .isBetween(Duration.ofMinutes(5), TEN_MINUTES);
+        assertThat(bob().extend(id, Duration.ofDays(400)).deadline())
+                .isEqualTo(first.deadline().minus(TEN_MINUTES).plus(Duration.ofDays(1)));
+        assertThatThrownBy(() -> bob().extend(id, TEN_MINUTES)).hasMessageContaining("at most 24h");
+    }
+
+    @Test
+    void withoutAnIdTheCallersOnlyCommitIsMeant() {
+        String first = waitingVersion("2");
+        assertThatThrownBy(() -> bob().confirm(null))
+                .hasMessageContaining("no commit of bob")
+                .hasMessageContaining(first.substring(0, 12));
+        String second = waitingVersion("3");
+        assertThatThrownBy(() -> other.confirmations("anna").rollback(null))
+                .hasMessageContainingAll("2 commits of anna", first.substring(0, 12), second.substring(0, 12));
+
+        bob().confirm("main");
+
+        assertThat(other.confirmations("anna").confirm(null).commit()).hasToString(first);
+    }
+
+    @Test
+    void aVetoLeavesTheCommitWaitingAndItIsTriedAgain() {
+        String id = waitingVersion("2");
+        root.close();
+        ConfigRoot late = later(11);
+        Registration veto = late.proxy("/adapters/0").before(ChangeKind.UPDATE, change -> {
+            throw new IllegalStateException("frozen");
+        });
+
+        assertThat(late.confirmations().settle()).isEmpty();
+        assertThat(bob().status(id).problem()).contains("frozen");
+        assertThat(bob().unconfirmed()).singleElement().matches(DeadlineStatus::isOverdue);
+
+        veto.close();
+        assertThat(late.confirmations().settle()).singleElement().matches(status -> status.problem() == null);
+        assertThat(version()).isEmpty();
+    }
+
+    @Test
+    void aCommitWhoseWayBackWasVetoedCanBeConfirmed() {
+        String id = waitingVersion("2");
+        before("/adapters/0", ChangeKind.UPDATE, change -> {
+            throw new IllegalStateException("frozen");
+        });
+        assertThatThrownBy(() -> root.confirmations().rollback(id)).isInstanceOf(RejectedChangeException.class);
+
+        assertThat(bob().confirm(id).state()).isEqualTo(State.CONFIRMED);
+
+        assertThat(later(11).confirmations().settle()).isEmpty();
+        assertThat(version()).isEqualTo("2");
+    }
+
+    @Test
+    void aMergeCountsAsMergedOnceItIsConfirmed() {
+        ConfigBranch next = root.branch("next", "main");
+        Sample.set(next, "0", "2");
+        CommitId merged = next.head().commit().id();
+
+        Commit waits = root.with(ANNA).merge("next");
+        assertThat(waits.parents()).hasSize(1).doesNotContain(merged);
+        root.deleteBranch("next", Duration.ZERO);
+        other.prune(NEWEST);
+        other.collectGarbage();
+        Commit merge = result(bob().confirm(waits.id().toString()));
+
+        assertThat(merge.parents()).containsExactly(waits.id(), merged);
+        assertThat(merge.revision()).isEqualTo(waits.revision());
+        assertThat(other.verify().faults()).isEmpty();
+    }
+
+    @Test
+    void aMergeThatWasTakenBackComesAgain() {
+        Sample.set(root.branch("next", "main"), "0", "2");
+        Commit waits = root.with(ANNA).merge("next");
+        assertThat(root.with(ANNA).merge("next")).isEqualTo(waits);
+        bob().rollback(waits.id().toString());
+        assertThat(version()).isEmpty();
+
+        root.merge("next");
+
+        assertThat(version()).isEqualTo("2");
+    }
+
+    @Test
+    void aMergeThatSomebodyMakesForGoodIsNotTakenBack() {
+        ConfigBranch next = root.branch("next", "main");
+        Sample.set(next, "0", "2");
+        root.with(ANNA).merge("next");
+        Sample.set(next, "1", "2");
+        assertThatThrownBy(() -> root.with(ANNA).merge("next"))
+                .hasMessageContaining("confirm it or take it back first");
+
+        root.merge("next");
+
+        assertThat(later(11).confirmations().settle())
+                .singleElement()
+                .matches(status -> status.state() == State.CONFIRMED);
+        assertThat(version()).isEqualTo("2");
+    }
+
+    @Test
+    void aWaitingCommitReturnsWithItsDeletedBranch() {
+        ConfigBranch next = root.branch("next", "main");
+        Sample.set(next.with(ANNA), "0", "2");
+        Sample.set(next, "1", "2");
+        String head = next.head().commit().id().toString();
+        root.deleteBranch("next");
+        other.prune(NEWEST);
+        assertThat(later(11).confirmations().settle()).isEmpty();
+        assertThat(bob().unconfirmed()).isEmpty();
+
+        other.branch("next", head);
+
+        assertThat(later(11).confirmations().settle()).hasSize(1);
+        assertThat(Sample.version(other.at("next"), "0")).isEmpty();
+        assertThat(Sample.version(other.at("next"), "1")).isEqualTo("2");
+    }
+
+    @Test
+    void theRecordLapsesWithABranchThatIsGoneForGood() {
+        Sample.set(root.branch("next", "main").with(ANNA), "0", "2");
+        root.deleteBranch("next", Duration.ZERO);
+
+        assertThat(bob().settle()).isEmpty();
+
+        assertThat(deadlineTags()).isEmpty();
+    }
+
+    @Test
+    void aCommitThatLosesTheHeadIsRecordedAnew() {
+        before("/adapters/0", ChangeKind.UPDATE, change -> {
+            if (calls.isEmpty()) {
+                calls.add("race");
+                Sample.set(other, "1", "first");
+            }
+        });
+
+        bob().rollback(waitingVersion("2"));
+
+        assertThat(version()).isEmpty();
+        assertThat(Sample.version(other, "1")).isEqualTo("first");
+        assertThat(deadlineTags()).isEmpty();
+    }
+
+    @Test
+    void onlyTheLastHundredOutcomesAreRemembered() {
+        String first = waitingVersion("first");
+        bob().confirm(first);
+        for (int i = 0; i < 100; i++) {
+            assertThat(bob().status(first).hasEnded()).isTrue();
+            bob().confirm(waitingVersion("v" + i));
+        }
+
+        assertThatThrownBy(() -> bob().status(first)).hasMessageContaining("does not wait for a confirmation");
+    }
+
+    @Test
+    void someCommitsCannotHaveADeadline() {
+        assertThatThrownBy(() -> root.with(ANNA).upgradeSchema("new")).hasMessageContaining("changes the schema");
+        assertThatThrownBy(() -> ANNA.confirmWithin(Duration.ofHours(25))).hasMessageContaining("at most 24h, not 25h");
+        before("/adapters/0", ChangeKind.UPDATE, change -> Sample.set(root.with(ANNA), "1", "joined"));
+        assertThatThrownBy(() -> Sample.set(root, "0", "2")).isInstanceOf(RejectedChangeException.class);
+
+        try (KvStore old = Sample.store();
+                ConfigRoot first = ConfigRoot.builder(old)
+                        .formatVersion(1)
+                        .keepDeadlines(true)
+                        .create(Sample.base())) {
+            PreparedCommit edit = first.with(ANNA).prepare(tree -> Sample.set(tree, "0", "2"));
+            assertThatThrownBy(edit::preview).hasMessageContaining("revtree upgrade");
+            assertThatThrownBy(edit::submit).hasMessageContaining("revtree upgrade");
+            assertThat(first.confirmations().settle()).isEmpty();
+            assertThat(first.confirmations().keeper()).isNull();
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.sample.Adapter;
+import io.revtree.sample.Device;
+import io.revtree.sample.Port;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Taking a commit back removes its change, and nobody else's. */
+class TakingBackTest extends WaitingCommits {
+    @Test
+    void laterChangesStayFieldByFieldAndAreListed() {
+        String id = waiting(edit -> {
+            set(edit, "0", "version", "anna's");
+            set(edit, "0", "vendor", "anna's");
+        });
+        set(other.with(CommitOptions.standard().author("bob")), "0", "vendor", "bob's");
+        String over = other.head().commit().id().toString().substring(0, 12);
+        set(other, "1", "vendor", "elsewhere");
+
+        String message = result(bob().rollback(id)).message();
+
+        assertThat(other.get("/adapters/0"))
+                .isEqualTo(Sample.adapter("0").toBuilder().setVendor("bob's").build());
+        assertThat(other.get("/adapters/1", Adapter.class).getVendor()).isEqualTo("elsewhere");
+        assertThat(message).isEqualTo("""
+                rolled back by bob: %s
+
+                Later commits have changed these places, which stay as they are:
+                  /adapters/0 vendor (%s by bob)""".formatted(id, over));
+    }
+
+    @Test
+    void aValueThatSomebodySetAwayAndBackStays() {
+        String id = waitingVersion("2");
+        Sample.set(other, "0", "3");
+        Sample.set(other, "0", "2");
+
+        bob().rollback(id);
+
+        assertThat(version()).isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
+    void aValueGoesBackToTheNewestThatWasNotTakenBack(String order) {
+        Sample.set(root, "0", "start");
+        List<String> ids = List.of(waitingVersion("0"), waitingVersion("1"), waitingVersion("2"));
+        List<String> standing = new ArrayList<>(List.of("start", "0", "1", "2"));
+
+        for (char each : order.toCharArray()) {
+            bob().rollback(ids.get(each - '0'));
+            other.prune(NEWEST);
+            other.collectGarbage();
+
+            standing.remove(String.valueOf(each));
+            assertThat(version()).isEqualTo(standing.get(standing.size() - 1));
+        }
+        assertThat(deadlineTags()).isEmpty();
+    }
+
+    @Test
+    void aChainOfOverlappingCommitsEndsAtTheLastConfirmedValue() {
+        bob().confirm(waitingVersion("confirmed"));
+        String earlier = waitingVersion("0");
+        for (int i = 1; i < 6; i++) {
+            String next = waitingVersion("" + i);
+            bob().rollback(earlier);
+            other.prune(NEWEST);
+            other.collectGarbage();
+            earlier = next;
+        }
+
+        later(11).confirmations().settle();
+
+        assertThat(version()).isEqualTo("confirmed");
+    }
+
+    @Test
+    void anAddedNodeStaysOnlyForSomebodyElsesChangeInIt() {
+        String id = waiting(edit -> {
+            edit.add("/devices", Device.newBuilder().setId("used").build());
+            edit.add("/devices", Device.newBuilder().setId("unused").build());
+            edit.remove("/adapters/4");
+        });
+        other.refresh();
+        other.add("/devices/used/ports", Port.newBuilder().setPortNo(1).build());
+
+        assertThat(result(bob().rollback(id)).message()).contains("/devices/used (");
+
+        assertThat(other.keys("/devices")).containsExactly("used");
+        assertThat(other.exists("/devices/used/ports/1")).isTrue();
+        assertThat(other.get("/adapters/4")).isEqualTo(Sample.adapter("4"));
+    }
+
+    @Test
+    void aLongHistoryIsKeptFromPrunesAndReplayed() {
+        String id = waiting(edit -> {
+            Sample.set(edit, "0", "anna's");
+            Sample.set(edit, "1", "anna's");
+        });
+        for (int i = 0; i < 1_100; i++) {
+            Sample.set(root, i == 511 || i == 512 ? "1" : "2", i == 512 ? "anna's" : "v" + i);
+        }
+        other.prune(NEWEST);
+        other.collectGarbage();
+
+        later(100_000).confirmations().settle();
+
+        assertThat(version()).isEmpty();
+        assertThat(Sample.version(other, "1")).isEqualTo("anna's");
+        assertThat(other.prune(NEWEST).kept()).isEqualTo(1);
+    }
+
+    @Test
+    void checksDoNotStopItAndTheirViolationsAreListed() {
+        Sample.set(root, "0", "bad");
+        String id = waitingVersion("good");
+
+        Commit wayBack = result(open(ConfigRoot.builder(store).check(CheckedRoots.NO_BAD_VERSION))
+                .confirmations()
+                .rollback(id));
+
+        assertThat(version()).isEqualTo("bad");
+        assertThat(wayBack.message()).endsWith("These violations remain:\n  /adapters/0 version: the version is bad");
+    }
+
+    @Test
+    void otherThreadsOfTheProcessGoOnCommitting() {
+        AtomicBoolean isOver = new AtomicBoolean();
+        List<AtomicInteger> counts = List.of(new AtomicInteger(), new AtomicInteger());
+        List<CompletableFuture<Void>> writers = List.of(1, 2).stream()
+                .map(i -> CompletableFuture.runAsync(
+                        () -> {
+                            for (int n = 0; n < 2_000 && (n == 0 || !isOver.get()); n++) {
+                                Sample.set(root, "" + i, "" + counts.get(i - 1).incrementAndGet());
+                            }
+                        },
+                        work -> new Thread(work).start()))
+                .toList();
+
+        for (int i = 0; i < 10; i++) {
+            root.confirmations().rollback(waitingVersion("2"));
+            assertThat(version()).isEmpty();
+        }
+        isOver.set(true);
+        writers.forEach(CompletableFuture::join);
+
+        assertThat(Sample.version(other.refresh(), "1")).isEqualTo(counts.get(0).toString());
+        assertThat(Sample.version(other, "2")).isEqualTo(counts.get(1).toString());
+    }
+}
