@@ -18,4 +18,9 @@ final class FileCounter {
     synchronized void count() {
         printer.accept(++files);
     }
+
+    synchronized void reach(int count) {
+        files = count;
+        printer.accept(count);
+    }
 }

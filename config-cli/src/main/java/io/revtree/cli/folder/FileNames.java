@@ -88,6 +88,11 @@ final class FileNames {
         }
     }
 
+    /** Returns whether a segment is long enough for one of its names to be shortened. */
+    static boolean canBeShortened(String segment) {
+        return 3 * segment.getBytes(StandardCharsets.UTF_8).length > LENGTH_MAX;
+    }
+
     static boolean isShortened(String name) {
         return name.indexOf('~') >= 0 && SHORTENED.matcher(name).matches();
     }

@@ -1,6 +1,8 @@
 package io.revtree.cli.folder;
 
 import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
@@ -8,6 +10,7 @@ import io.revtree.Violation;
 import io.revtree.cli.folder.Layout.NodeFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.folder.Folder;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.nio.file.Path;
@@ -35,13 +38,13 @@ public final class FolderFiles {
             FolderTexts folder,
             Manifest manifest,
             Layout layout,
-            Schema schema,
+            Map<String, NodeFile> files,
             FolderFaults faults,
             Terminal terminal) {
         this.folder = folder;
         this.manifest = manifest;
-        this.parser = new NodeParser(schema, folder);
-        this.files = layout.filesOf(folder, faults);
+        this.parser = new NodeParser(layout, folder);
+        this.files = files;
         List<NodeFile> all = List.copyOf(files.values());
         @Nullable Message[] parsed = new Message[all.size()];
         FileCounter counter = new FileCounter(terminal, "of " + all.size() + " checked");
@@ -68,6 +71,11 @@ public final class FolderFiles {
      * @throws CommandFault after all errors of all files have been printed on stderr
      */
     public static FolderFiles of(FolderTexts folder, Schema schema, Terminal terminal) {
+        return of(folder, schema, terminal, "");
+    }
+
+    /** @param remedy the end of the line that counts the errors */
+    static FolderFiles of(FolderTexts folder, Schema schema, Terminal terminal, String remedy) {
         FolderFaults faults = folder.faults();
         String text = folder.texts().get(Manifest.FILE);
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
@@ -75,12 +83,18 @@ public final class FolderFiles {
         if (manifest != null) {
             try {
                 Layout layout = new Layout(schema, manifest.patterns(), manifest.longKeys());
-                files = new FolderFiles(folder, manifest, layout, schema, faults, terminal);
-            } catch (InvalidPathException e) {
+                files = new FolderFiles(
+                        folder,
+                        manifest,
+                        layout,
+                        layout.filesOf(folder.texts().keySet(), folder, faults),
+                        faults,
+                        terminal);
+            } catch (ConfigException e) {
                 faults.add(folder.shown(Manifest.FILE), String.valueOf(e.getMessage()));
             }
         }
-        faults.refuse(folder.folder(), terminal, "");
+        faults.refuse(folder.folder(), terminal, remedy);
         if (files == null) {
             throw new CommandFault(folder.folder() + " has no " + Manifest.FILE);
         }
@@ -90,6 +104,12 @@ public final class FolderFiles {
     /** Returns the content of {@code revtree.yaml}. */
     public Manifest manifest() {
         return manifest;
+    }
+
+    /** Returns the folder as the service takes it. */
+    public Folder folder() {
+        String commit = manifest.commit();
+        return new Folder(manifest.name(), manifest.patterns(), commit == null ? null : CommitId.parse(commit), nodes);
     }
 
     /** Returns the message of each file, with its key, by the canonical path of its node, in the order of the files' names. */
@@ -134,10 +154,5 @@ public final class FolderFiles {
         } catch (InvalidPathException e) {
             return null; // a program's check can name anything
         }
-    }
-
-    /** Returns all files by the paths of their nodes, those that could not be parsed too. */
-    Map<String, NodeFile> files() {
-        return files;
     }
 }

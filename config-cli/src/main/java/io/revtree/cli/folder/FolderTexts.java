@@ -94,7 +94,7 @@ public final class FolderTexts {
                     hasNodes = true;
                     readFile(entry, name);
                     counter.count();
-                } else if (isNode || Files.isDirectory(entry)) {
+                } else if (isNode || Files.isDirectory(entry) || (kind.isSymbolicLink() && !Files.exists(entry))) {
                     // A link in a pull request could lead a pipeline to any file of its machine.
                     faults.add(shown(name), "links and special files are not followed; put the content itself here");
                 } else if (!IGNORED.matcher(own).matches()) {

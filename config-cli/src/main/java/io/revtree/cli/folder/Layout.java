@@ -1,17 +1,22 @@
 package io.revtree.cli.folder;
 
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
+import io.revtree.FilePatterns;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.schema.Key;
 import io.revtree.schema.KeyShape;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The mapping from the files of a folder to their nodes. Immutable. */
@@ -24,21 +29,31 @@ final class Layout {
      */
     record NodeFile(String name, ConfigPath path, Level level) {}
 
+    final Schema schema;
+    final FilePatterns patterns;
     final Level root;
-    private final List<String> patterns;
     private final Map<String, String> longKeys = new HashMap<>();
 
-    /** @throws InvalidPathException for a pattern whose nodes cannot have files */
-    Layout(Schema schema, List<String> patterns, List<String> longKeys) {
-        this.root = Level.root(schema, patterns);
-        this.patterns = patterns;
+    /** @throws ConfigException for a pattern whose nodes cannot have files */
+    Layout(Schema schema, List<String> patterns, Collection<String> longKeys) {
+        this.schema = schema;
+        this.patterns = FilePatterns.of(schema, patterns);
+        this.root = Level.root(schema, this.patterns);
         longKeys.forEach(key -> this.longKeys.put(FileNames.shortened(key), key));
     }
 
+    /** Returns this layout with the long keys of some paths too. An export that was interrupted has not put them into the manifest. */
+    Layout knowing(Collection<ConfigPath> paths) {
+        Set<String> keys = new HashSet<>(longKeys.values());
+        paths.forEach(path ->
+                path.segments().stream().filter(FileNames::canBeShortened).forEach(keys::add));
+        return new Layout(schema, patterns.patterns(), keys);
+    }
+
     /** Returns the files by the paths of their nodes. A file without a node, or with that of another file, is an error. */
-    Map<String, NodeFile> filesOf(FolderTexts folder, FolderFaults faults) {
+    Map<String, NodeFile> filesOf(Collection<String> names, FolderTexts folder, FolderFaults faults) {
         Map<String, NodeFile> files = new LinkedHashMap<>();
-        for (String name : folder.texts().keySet()) {
+        for (String name : names) {
             if (name.equals(Manifest.FILE)) {
                 continue;
             }
@@ -57,8 +72,18 @@ final class Layout {
         return files;
     }
 
+    /** Returns whether a file is that of a node. */
+    boolean covers(String name) {
+        try {
+            NodeFile unused = file(name);
+            return !name.equals(Manifest.FILE);
+        } catch (CommandFault e) {
+            return false;
+        }
+    }
+
     /** Returns the node of a file, or throws a {@link CommandFault} that says why it has none. */
-    NodeFile file(String name) {
+    private NodeFile file(String name) {
         String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");
         Level level = root;
         List<String> segments = new ArrayList<>();
@@ -72,7 +97,7 @@ final class Layout {
         }
         if (level == null || !level.isFile) {
             throw new CommandFault("the file matches no pattern of " + Manifest.FILE + " ("
-                    + String.join(", ", patterns) + "); move it, or add a pattern");
+                    + String.join(", ", patterns.patterns()) + "); move it, or add a pattern");
         }
         return new NodeFile(name, ConfigPath.parse("/" + String.join("/", segments)), level);
     }

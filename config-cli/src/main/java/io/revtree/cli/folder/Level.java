@@ -4,18 +4,15 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.InvalidPathException;
+import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.schema.ChildField;
-import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
 import io.revtree.service.value.SchemaPlace;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A node or a container on the way to the files of a folder. The levels of all patterns form a trie with one way for each path. Immutable. */
@@ -63,19 +60,16 @@ final class Level {
         this.others = after(ANY, rests).isEmpty() ? null : step(ANY, rests);
     }
 
-    /**
-     * Returns the level of the root.
-     *
-     * @throws InvalidPathException for a pattern whose nodes cannot have files
-     */
-    static Level root(Schema schema, List<String> patterns) {
-        NodeType root = SchemaPlace.of(schema, ConfigPath.ROOT).type();
+    /** Returns the level of the root. */
+    static Level root(Schema schema, FilePatterns patterns) {
         return new Level(
-                root,
+                SchemaPlace.of(schema, ConfigPath.ROOT).type(),
                 schema.root(),
                 null,
                 false,
-                patterns.stream().map(pattern -> segments(root, pattern)).toList());
+                patterns.patterns().stream()
+                        .map(pattern -> ConfigPath.parse(pattern).segments())
+                        .toList());
     }
 
     private Level step(String segment, List<List<String>> rests) {
@@ -95,53 +89,6 @@ final class Level {
                 .toList();
     }
 
-    /** Returns the segments of a pattern, with keys in their canonical spelling. */
-    private static List<String> segments(NodeType root, String pattern) {
-        List<String> segments = new ArrayList<>();
-        NodeType type = root;
-        ChildField container = null;
-        for (String segment : ConfigPath.parse(pattern).segments()) {
-            if (segment.equals("**")) {
-                throw new InvalidPathException(
-                        pattern, "a folder cannot be split by **; give a pattern for each level, with * for keys");
-            }
-            if (container != null) {
-                segments.add(segment.equals(ANY) ? ANY : literal(container, segment, pattern));
-                container = null;
-                continue;
-            }
-            ChildField child = type.child(segment);
-            if (child == null) {
-                String names = type.children().stream().map(ChildField::name).collect(Collectors.joining(", "));
-                throw new InvalidPathException(
-                        pattern,
-                        type.fullName() + " has no child field '" + segment + "'; "
-                                + (names.isEmpty() ? "it has no children" : "it has " + names));
-            }
-            if (child.form() == ChildField.Form.LISTED) {
-                throw new InvalidPathException(
-                        pattern,
-                        "the children in " + segment + " have no keys to name files by; split at the node above them");
-            }
-            segments.add(child.name());
-            type = child.type();
-            container = child.isContainer() ? child : null;
-        }
-        if (container != null) {
-            throw new InvalidPathException(pattern, "it is a container; write " + pattern + "/* for its children");
-        }
-        return segments;
-    }
-
-    private static String literal(ChildField container, String segment, String pattern) {
-        Key key = segment.contains(ANY) ? null : container.key().parse(segment);
-        if (key == null) {
-            throw new InvalidPathException(
-                    pattern, "a key is * alone, or " + container.key().expected());
-        }
-        return container.key().format(key);
-    }
-
     /** Returns the level of a field or of a canonical key; null if no pattern leads there. */
     @Nullable
     Level below(String segment) {
@@ -155,6 +102,32 @@ final class Level {
                 : field.key().fieldNames().stream()
                         .map(descriptor::findFieldByName)
                         .toList();
+    }
+
+    /** Returns whether a file has the content of a node at this level. It may list children with keys in any order. */
+    boolean isSame(Message file, Message node) {
+        return file.equals(node) || sorted(type, file).equals(node);
+    }
+
+    private static Message sorted(NodeType type, Message node) {
+        Message.Builder sorted = node.toBuilder();
+        for (ChildField child : type.children()) {
+            FieldDescriptor field = node.getDescriptorForType().findFieldByNumber(child.number());
+            if (node.getField(field) instanceof List<?> children) {
+                sorted.setField(
+                        field,
+                        children.stream()
+                                .map(each -> Map.entry(
+                                        SchemaPlace.keyOf(child, (Message) each, 0, child.name()),
+                                        sorted(child.type(), (Message) each)))
+                                .sorted(Map.Entry.comparingByKey())
+                                .map(Map.Entry::getValue)
+                                .toList());
+            } else if (node.hasField(field)) {
+                sorted.setField(field, sorted(child.type(), (Message) node.getField(field)));
+            }
+        }
+        return sorted.buildPartial();
     }
 
     /** Returns the key of a child at this level, as a path has it. */

@@ -3,7 +3,9 @@ package io.revtree.cli.folder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.revtree.InvalidNameException;
 import io.revtree.cli.format.Json;
+import io.revtree.folder.Folder;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.TextPosition;
 import io.revtree.json.ValuePositions;
@@ -31,7 +33,7 @@ public record Manifest(
 
     private static final List<String> KEYS = List.of("name", "patterns", "commit", "long_keys");
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{64}");
-    private static final String HEADER =
+    static final String HEADER =
             "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
 
     /** Reads a manifest, and returns null after adding its errors. */
@@ -58,6 +60,12 @@ public record Manifest(
         String name = text(members.get("name"));
         if (name == null || name.isEmpty()) {
             refuse.accept("name", "the folder needs a name, as in name: network");
+        } else {
+            try {
+                Folder.checkName(name);
+            } catch (InvalidNameException e) {
+                refuse.accept("name", String.valueOf(e.getMessage()));
+            }
         }
         List<String> patterns = texts(members.get("patterns"));
         if (patterns == null || patterns.isEmpty()) {
@@ -109,7 +117,7 @@ public record Manifest(
         if (!longKeys.isEmpty()) {
             members.add("long_keys", list(longKeys));
         }
-        return HEADER + Json.yaml(members) + "\n";
+        return Json.yaml(members) + "\n";
     }
 
     private static JsonArray list(List<String> texts) {

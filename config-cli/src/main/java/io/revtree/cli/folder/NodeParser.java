@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
+import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.cli.folder.Layout.NodeFile;
@@ -17,14 +18,12 @@ import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
 import io.revtree.json.ValuePositions;
-import io.revtree.schema.ChildField;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SchemaPlace;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import io.revtree.value.ShortSecrets;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +35,15 @@ final class NodeParser {
     private static final String EDITOR_SCHEMA = "$schema";
 
     private final Schema schema;
+    private final FilePatterns patterns;
     private final FolderTexts folder;
     private final JsonCodec codec;
     private final boolean hasSecrets;
 
-    NodeParser(Schema schema, FolderTexts folder) {
-        Set<String> secrets = schema.secretFields();
-        this.schema = schema;
+    NodeParser(Layout layout, FolderTexts folder) {
+        Set<String> secrets = layout.schema.secretFields();
+        this.schema = layout.schema;
+        this.patterns = layout.patterns;
         this.folder = folder;
         this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets);
         this.hasSecrets = !secrets.isEmpty();
@@ -59,7 +60,9 @@ final class NodeParser {
             Checks checks = new Checks(file, text, node, faults);
             checks.checkKey();
             new ChildKeys(new Json(codec), new SchemaPlace(level.type, level.field), file.path(), text).checkNode(node);
-            checks.checkChildren(level, file.path(), node);
+            if (!level.named.isEmpty()) {
+                checks.checkChildren();
+            }
             if (hasSecrets) {
                 checks.checkSecrets();
             }
@@ -172,31 +175,10 @@ final class NodeParser {
             }
         }
 
-        /** Refuses the descendants of a node that belong in files of their own. */
-        void checkChildren(Level level, ConfigPath path, Message parent) {
-            for (Map.Entry<String, Level> each : level.named.entrySet()) {
-                Level below = each.getValue();
-                ChildField child = Objects.requireNonNull(below.field);
-                FieldDescriptor field = level.descriptor.findFieldByNumber(child.number());
-                if (!below.isContainer) {
-                    if (parent.hasField(field)) {
-                        checkChild(below, path.field(each.getKey()), (Message) parent.getField(field));
-                    }
-                    continue;
-                }
-                for (int i = 0; i < parent.getRepeatedFieldCount(field); i++) {
-                    Message element = (Message) parent.getRepeatedField(field, i);
-                    String key = below.keyOf(element);
-                    Level ofKey = below.below(key);
-                    if (ofKey != null) {
-                        checkChild(ofKey, path.field(each.getKey()).with(key), element);
-                    }
-                }
-            }
-        }
-
-        private void checkChild(Level level, ConfigPath path, Message child) {
-            if (level.isFile) {
+        /** Refuses the descendants that belong in files of their own. */
+        void checkChildren() {
+            for (String misplaced : patterns.misplaced(file.path().toString(), node)) {
+                ConfigPath path = ConfigPath.parse(misplaced);
                 List<String> names = path.segments().stream()
                         .map(segment -> FileNames.of(segment).get(0))
                         .toList();
@@ -205,8 +187,6 @@ final class NodeParser {
                         "",
                         path + " has a file of its own; move it to " + folder.shown(String.join("/", names)) + "."
                                 + Format.ofFile(file.name()));
-            } else {
-                checkChildren(level, path, child);
             }
         }
 

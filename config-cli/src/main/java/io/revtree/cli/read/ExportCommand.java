@@ -1,41 +1,125 @@
 package io.revtree.cli.read;
 
+import io.revtree.CommitId;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.folder.FolderExport;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
+import io.revtree.store.StoreException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code export} command, which prints a subtree as JSON or YAML. */
+/** The {@code export} command, which prints a subtree as JSON or YAML, or writes a folder of files. */
 @Command(
         name = "export",
         description = {
-            "Print a node with everything below it as JSON or YAML that import can read.",
-            "The limit is 64 MiB of encoded fields; export a larger tree in parts."
+            "Print a node with everything below it as JSON or YAML that import can read, or write a folder of files for plan and apply.",
+            "The limit is 64 MiB of encoded fields; export a larger tree in parts, or with --dir."
         },
         footer = {
             "",
             "Examples:",
             "  revtree export --at before-upgrade > network.json",
-            "  revtree export /devices/olt-01 --format yaml > olt.yaml"
+            "  revtree export /devices/olt-01 --format yaml > olt.yaml",
+            "  revtree export --dir config --split '/devices/*' --split '/adapters/*'"
         })
 public final class ExportCommand extends RevealingCommand {
 
     @Parameters(paramLabel = "PATH", arity = "0..1", description = "The node; by default /.")
-    private String path = "/";
+    private @Nullable String path;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             converter = Format.Converter.class,
-            description = "json or yaml; by default json.")
-    private Format format = Format.JSON;
+            description = "json or yaml; by default json, and for new files of --dir that of the others, or yaml.")
+    private @Nullable Format format;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "Write files into this folder. Files with equal content stay untouched, and those of nodes that are gone are removed.")
+    private @Nullable Path directory;
+
+    @Option(
+            names = "--split",
+            paramLabel = "PATTERN",
+            description =
+                    "With --dir: the nodes that get a file each, such as / or '/devices/*'. Can be repeated; by default the patterns in the folder's revtree.yaml.")
+    private List<String> patterns = new ArrayList<>();
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "With --dir: the name under which the tree remembers what the folder has applied; by default that of the directory.")
+    private @Nullable String name;
+
+    @Option(names = "--force", description = "With --dir: overwrite edits in the files that were not applied.")
+    private boolean isForced;
+
+    @Override
+    protected boolean isPaged() {
+        return directory == null;
+    }
+
+    @Override
+    protected void run(Output out) {
+        if (directory != null) {
+            export(directory, out);
+        } else if (!patterns.isEmpty() || name != null || isForced) {
+            throw usage("--split, --name and --force are for a folder; add --dir DIR");
+        } else {
+            super.run(out);
+        }
+    }
+
+    private void export(Path folder, Output out) {
+        if (reveals()) {
+            throw usage("a folder is meant for Git, and keeps secrets sealed; leave out --reveal");
+        }
+        if (path != null) {
+            throw usage("a folder has patterns instead of a PATH; give each with --split, in quotes if it has a *");
+        }
+        FolderExport.Result result;
+        CommitId commit;
+        try (TreeConnection tree = open()) {
+            TreeState state = state(tree);
+            commit = state.commit().id();
+            result = FolderExport.run(
+                    folder, new FolderExport.Options(name, patterns, format, isForced), tree, state, terminal());
+        }
+        landed("the folder is written");
+        if (result.hasNewCommit()) {
+            keep(commit, result.name());
+        }
+        out.line(Text.count(result.written(), "file", "files") + " written, " + result.removed() + " removed, "
+                + result.unchanged() + " unchanged");
+    }
+
+    /** Keeps an exported head from prunes. The export itself only reads, so that it works beside a writer. */
+    private void keep(CommitId commit, String folder) {
+        try (TreeConnection tree = openToWrite()) {
+            if (tree.head().commit().id().equals(commit)) {
+                boolean unused = tree.head().keepExport(folder);
+            }
+        } catch (StoreException e) {
+            note("a prune before the first apply can drop the exported commit, since the store cannot be written: "
+                    + e.getMessage());
+        }
+    }
 
     @Override
     void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
-        out.line(tree.json().whole(content.get(path, -1), format));
+        out.line(tree.json().whole(content.get(path == null ? "/" : path, -1), format == null ? Format.JSON : format));
     }
 }

@@ -23,10 +23,15 @@ abstract class ReadCommand extends ServiceCommand {
     }
 
     @Override
-    protected final void run(Output out) {
+    protected void run(Output out) {
         try (TreeConnection tree = open()) {
-            read(tree, tree.at(at), out);
+            read(tree, state(tree), out);
         }
+    }
+
+    /** Returns the state to read. */
+    final TreeState state(TreeConnection tree) {
+        return tree.at(at);
     }
 
     /** Opens the tree. */

@@ -25,6 +25,10 @@ abstract class RevealingCommand extends ReadCommand {
     @Mixin
     private KeyFileOption key = new KeyFileOption();
 
+    final boolean reveals() {
+        return reveals;
+    }
+
     @Override
     final TreeConnection open() {
         if (key.isGiven() && !reveals) {

@@ -1,0 +1,306 @@
+package io.revtree.cli.folder;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.folder.Layout.NodeFile;
+import io.revtree.cli.format.Format;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.Text;
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
+import io.revtree.service.FolderOutcome;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.WriteOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One export of a state into a folder. It touches only files whose content differs, and refuses before it touches any. */
+public final class FolderExport {
+
+    private static final int EDITS_NAMED_MAX = 5;
+    private static final String FORCE = "--force to overwrite the files";
+
+    /**
+     * The choices of the user.
+     *
+     * @param name the name of the folder; null for that in its manifest, or else that of the directory
+     * @param patterns the patterns; none for those in the manifest
+     * @param format the format of new files; null for that of the files that exist, or else YAML
+     * @param isForced whether edits that were not applied are overwritten
+     */
+    public record Options(
+            @Nullable String name,
+            List<String> patterns,
+            @Nullable Format format,
+            boolean isForced) {}
+
+    /**
+     * The numbers of the files of nodes, by what has happened to them.
+     *
+     * @param name the name of the folder
+     * @param hasNewCommit whether the manifest has got the commit of the exported state
+     */
+    public record Result(String name, int written, int removed, int unchanged, boolean hasNewCommit) {}
+
+    private final Path directory;
+    private final Options options;
+    private final TreeConnection tree;
+    private final TreeState state;
+    private final Terminal terminal;
+    private final FolderTexts folder;
+
+    /** The manifest that the folder has; null if it has none, or a broken one that is replaced. */
+    private final @Nullable Manifest old;
+
+    private FolderExport(Path directory, Options options, TreeConnection tree, TreeState state, Terminal terminal) {
+        this.directory = directory;
+        this.options = options;
+        this.tree = tree;
+        this.state = state;
+        this.terminal = terminal;
+        this.folder = FolderTexts.readAny(directory, terminal);
+        String text = folder.texts().get(Manifest.FILE);
+        FolderFaults faults = new FolderFaults();
+        this.old = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
+        if (!options.isForced || options.patterns.isEmpty()) {
+            faults.refuse(folder.folder(), terminal, "; nothing was exported");
+        }
+    }
+
+    /** Exports a state of a tree. Errors in files and progress go to the terminal. */
+    public static Result run(Path directory, Options options, TreeConnection tree, TreeState state, Terminal terminal) {
+        if (Files.exists(directory) && !Files.isDirectory(directory)) {
+            throw new CommandFault(directory + " is not a directory; name one for --dir, or a new one");
+        }
+        if (options.patterns.isEmpty() && !Files.exists(directory.resolve(Manifest.FILE))) {
+            throw new UsageFault(directory + " has no " + Manifest.FILE
+                    + " yet; say which nodes get files, as in --split / or --split '/sites/*'");
+        }
+        return new FolderExport(directory, options, tree, state, terminal).export();
+    }
+
+    private Result export() {
+        // Read both sides.
+        String name = name();
+        List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
+        Layout layout = new Layout(state.schema(), patterns, old == null ? List.of() : old.longKeys());
+        Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, terminal);
+        Manifest unexported = new Manifest(name, layout.patterns.patterns(), null, List.of());
+        List<String> gone = new ArrayList<>();
+        Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
+        FolderFaults unreadable = new FolderFaults();
+        FolderFiles files = new FolderFiles(
+                folder, Objects.requireNonNullElse(old, unexported), layout, present, unreadable, terminal);
+
+        // Compare them.
+        List<NodeFile> kept = new ArrayList<>();
+        Map<ConfigPath, Message> due = new LinkedHashMap<>(wanted);
+        for (NodeFile file : present.values()) {
+            Message content = wanted.get(file.path());
+            Message written = files.nodes().get(file.path().toString());
+            if (content == null) {
+                gone.add(file.name());
+            } else {
+                kept.add(file);
+                if (written != null && file.level().isSame(written, content)) {
+                    due.remove(file.path());
+                }
+            }
+        }
+        boolean isSameFolder = old != null && old.name().equals(name) && hasPatterns(layout);
+        int unchanged = wanted.size() - due.size();
+        if (!options.isForced && (!gone.isEmpty() || unchanged < kept.size())) {
+            String remedy = "; mend them, or add " + FORCE;
+            if (old == null || isSameFolder) {
+                unreadable.refuse(folder.folder(), terminal, remedy);
+                refuseEdits(files);
+            } else {
+                refuseEdits(FolderFiles.of(folder, state.schema(), terminal, remedy));
+            }
+        }
+        boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files, layout, wanted);
+
+        // Write the manifest last: its commit must never be ahead of the files.
+        FolderWriter writer = new FolderWriter(directory, folder);
+        gone.forEach(writer::remove);
+        Map<ConfigPath, String> names = write(writer, kept, due);
+        String commit =
+                keepsCommit && old != null ? old.commit() : state.commit().id().toString();
+        writeManifest(writer, new Manifest(name, unexported.patterns(), commit, longKeys(names)), isSameFolder);
+        return new Result(name, due.size(), gone.size(), unchanged, !keepsCommit);
+    }
+
+    private String name() {
+        Path own = directory.toAbsolutePath().normalize().getFileName();
+        String name = options.name != null ? options.name : old != null ? old.name() : Objects.toString(own, "");
+        try {
+            Folder.checkName(name);
+            return name;
+        } catch (ConfigException e) {
+            throw new UsageFault(e.getMessage() + "; give such a one with --name");
+        }
+    }
+
+    private boolean hasPatterns(Layout layout) {
+        Layout before = oldLayout();
+        return before != null && Set.copyOf(before.patterns.patterns()).equals(Set.copyOf(layout.patterns.patterns()));
+    }
+
+    /** Returns the layout of the manifest; null if there is none, or if the schema no longer has its nodes. */
+    private @Nullable Layout oldLayout() {
+        try {
+            return old == null ? null : new Layout(state.schema(), old.patterns(), old.longKeys());
+        } catch (ConfigException e) {
+            return null;
+        }
+    }
+
+    /** Returns the files that the new patterns cover, adds those that only the old ones cover to a list, and refuses all others. */
+    private Map<String, NodeFile> presentFiles(Layout layout, List<String> uncovered) {
+        Layout before = oldLayout();
+        List<String> names = new ArrayList<>();
+        for (String name : folder.texts().keySet()) {
+            (before != null && !layout.covers(name) && before.covers(name) ? uncovered : names).add(name);
+        }
+        FolderFaults faults = folder.faults();
+        Map<String, NodeFile> files = layout.filesOf(names, folder, faults);
+        faults.refuse(folder.folder(), terminal, "; nothing was exported");
+        return files;
+    }
+
+    /** Refuses files whose plan has changes or conflicts. Any other difference from the tree is drift, which an export is meant to take. */
+    private void refuseEdits(FolderFiles files) {
+        Outcome plan;
+        try {
+            plan = plan(files).outcome();
+        } catch (ConfigException e) {
+            throw new CommandFault(
+                    folder.folder() + " differs from the tree, and may have edits that were not applied; add " + FORCE
+                            + ". Its plan fails: " + e.getMessage(),
+                    e);
+        }
+        List<String> edited = Stream.concat(
+                        plan.changes().shown().stream().map(change -> change.path()),
+                        plan.conflicts().stream().map(conflict -> conflict.path()))
+                .map(path -> Objects.requireNonNullElse(files.fileOf(path), path))
+                .distinct()
+                .toList();
+        if (!edited.isEmpty()) {
+            throw new CommandFault(folder.folder() + " has edits that were not applied, in "
+                    + edited.stream().limit(EDITS_NAMED_MAX).map(Text::plain).collect(Collectors.joining(", "))
+                    + (edited.size() > EDITS_NAMED_MAX ? " and more" : "") + "; apply them first, or add " + FORCE);
+        }
+    }
+
+    /** Returns whether files that equal the tree have a base for later merges, so that a newer commit would only make Git dirty. */
+    private boolean hasBase(FolderFiles files, Layout layout, Map<ConfigPath, Message> wanted) {
+        String commit = files.manifest().commit();
+        if (state.commit().id().toString().equals(commit)) {
+            return true;
+        }
+        try {
+            FolderReport.Base base = plan(files).report().base();
+            return base == FolderReport.Base.APPLIED
+                    || (base == FolderReport.Base.EXPORTED
+                            && TreeFiles.read(tree.at(commit), layout, terminal).equals(wanted));
+        } catch (ConfigException e) {
+            return false; // the new commit is a right base in any case
+        }
+    }
+
+    private FolderOutcome plan(FolderFiles files) {
+        FileCounter counter = new FileCounter(terminal, "compared");
+        return tree.head()
+                .apply(
+                        files.folder(),
+                        new ApplyOptions(false, false, false),
+                        new WriteOptions(null, true, null, Choices.NONE, 1_000, null),
+                        counter::reach);
+    }
+
+    /** Writes the files that are due, and returns the names of all files. */
+    private Map<ConfigPath, String> write(FolderWriter writer, List<NodeFile> kept, Map<ConfigPath, Message> due) {
+        Map<ConfigPath, String> names = new HashMap<>();
+        kept.forEach(file -> names.put(file.path(), file.name()));
+        writer.keep(kept);
+        Format format = options.format != null ? options.format : usualFormat(names.values());
+        FileCounter counter = new FileCounter(terminal, "of " + due.size() + " written");
+        due.forEach((path, content) -> {
+            String name = names.computeIfAbsent(path, unused -> writer.newName(path, format));
+            writer.write(name, inStyleOf(name, tree.json().whole(content, Format.ofFile(name)) + "\n"));
+            counter.count();
+        });
+        return names;
+    }
+
+    private static Format usualFormat(Collection<String> names) {
+        long json = names.stream()
+                .filter(name -> Format.ofFile(name) == Format.JSON)
+                .count();
+        return 2 * json > names.size() ? Format.JSON : Format.YAML;
+    }
+
+    /** Returns the new text of a file with the opening comments and the line ends of its old one. */
+    private String inStyleOf(String name, String text) {
+        String before = folder.texts().get(name);
+        if (before == null) {
+            return text;
+        }
+        String comments = Format.ofFile(name) == Format.JSON
+                ? ""
+                : before.lines()
+                        .takeWhile(line -> line.startsWith("#"))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining());
+        return (comments + text).replace("\n", before.contains("\r\n") ? "\r\n" : "\n");
+    }
+
+    private static List<String> longKeys(Map<ConfigPath, String> names) {
+        Set<String> keys = new TreeSet<>();
+        names.forEach((path, name) -> {
+            String[] parts =
+                    Objects.requireNonNull(FileNames.withoutEnding(name)).split("/", -1);
+            for (int i = 0; i < parts.length; i++) {
+                if (FileNames.isShortened(parts[i])) {
+                    keys.add(path.segments().get(i));
+                }
+            }
+        });
+        return List.copyOf(keys);
+    }
+
+    private void writeManifest(FolderWriter writer, Manifest manifest, boolean isSameFolder) {
+        String before = folder.texts().get(Manifest.FILE);
+        if (old != null && before != null && isSameFolder && old.longKeys().equals(manifest.longKeys())) {
+            if (Objects.equals(old.commit(), manifest.commit())) {
+                return;
+            }
+            if (old.commit() != null && before.contains(old.commit())) {
+                writer.write(Manifest.FILE, before.replace(old.commit(), String.valueOf(manifest.commit())));
+                return;
+            }
+        }
+        writer.write(
+                Manifest.FILE,
+                before == null ? Manifest.HEADER + manifest.text() : inStyleOf(Manifest.FILE, manifest.text()));
+    }
+}
