@@ -109,6 +109,7 @@
     <version.asm>9.10.1</version.asm>
     <version.axe>4.6.3</version.axe>
     <version.assertj>3.27.7</version.assertj>
+    <version.commonmark>0.33.0</version.commonmark>
     <version.japicmp>0.27.0</version.japicmp>
     <version.jazzer>0.30.0</version.jazzer>
     <version.json-schema-validator>2.0.8</version.json-schema-validator>

@@ -726,6 +726,15 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Returns the id that this tree was given when it was created. Its copies and backups have the same one.
+     *
+     * @return 32 hex digits
+     */
+    public String storeId() {
+        return repository().storeId();
+    }
+
+    /**
      * Returns the reconcilers of this tree, in whichever process they run: their status, and the means to pause and retry.
      *
      * @return the reconcilers

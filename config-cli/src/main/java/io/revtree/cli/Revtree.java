@@ -22,6 +22,8 @@ import io.revtree.cli.confirm.RollbackCommand;
 import io.revtree.cli.confirm.UnconfirmedCommand;
 import io.revtree.cli.demo.DemoCommand;
 import io.revtree.cli.edit.EditCommand;
+import io.revtree.cli.plan.ApplyCommand;
+import io.revtree.cli.plan.PlanCommand;
 import io.revtree.cli.read.BlameCommand;
 import io.revtree.cli.read.CheckCommand;
 import io.revtree.cli.read.DiffCommand;
@@ -79,7 +81,7 @@ import picocli.CommandLine.Spec;
             "REV is a branch, a tag, a commit id or its first 6 or more digits, or main~3.",
             "",
             "Exit codes: 0 done, 1 refused, not found or damaged, 2 wrong usage, 3 the store or the server cannot",
-            "be used, 130 ended by Ctrl-C.",
+            "be used, 4 plan --exit-code has found changes, 130 ended by Ctrl-C.",
             "",
             "Environment:",
             "  REVTREE_STORE     the URL of the store, if there is no --store or --server",
@@ -98,6 +100,8 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("init", InitCommand.class);
         COMMANDS.put("import", ImportCommand.class);
         COMMANDS.put("export", ExportCommand.class);
+        COMMANDS.put("plan", PlanCommand.class);
+        COMMANDS.put("apply", ApplyCommand.class);
         COMMANDS.put("get", GetCommand.class);
         COMMANDS.put("ls", LsCommand.class);
         COMMANDS.put("find", FindCommand.class);

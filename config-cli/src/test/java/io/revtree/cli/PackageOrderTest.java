@@ -28,6 +28,7 @@ class PackageOrderTest {
             CLI + ".confirm",
             CLI + ".read",
             CLI + ".write",
+            CLI + ".plan",
             CLI + ".refs",
             CLI + ".status",
             CLI + ".edit",

@@ -27,6 +27,8 @@ class UsageTest {
                 "init",
                 "import",
                 "export",
+                "plan",
+                "apply",
                 "get",
                 "ls",
                 "find",

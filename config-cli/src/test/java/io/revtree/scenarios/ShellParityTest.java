@@ -47,7 +47,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShellParityTest {
 
     private static final List<String> SCRIPTS = List.of(
-            "reading", "writing", "merging", "values", "schemas", "pruned", "large", "rules", "secrets", "reconcilers");
+            "reading",
+            "writing",
+            "merging",
+            "values",
+            "schemas",
+            "pruned",
+            "large",
+            "rules",
+            "secrets",
+            "reconcilers",
+            "folders");
 
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
@@ -153,6 +163,18 @@ class ShellParityTest {
         stage.reconcile("audit", "/services/*/ports/*", "");
         caller = "ada";
         run("reconcilers");
+    }
+
+    @Test
+    void bothShellsPlanAndApplyAlike() throws IOException {
+        for (String name : List.of("first", "second")) {
+            inputs.put(name + "/revtree.yaml", "name: shop\npatterns: ['/services/*']\n");
+            inputs.put(name + "/services/web.yaml", "replicas: " + name.length() + "\n");
+        }
+        inputs.put("first/services/cache.yaml", "replicas: 1\n");
+        List<String> plan = List.of("plan", "$DIR/first", "--exact", "--out", "$DIR/saved.plan");
+        inputs.putAll(effects(stage, stage.serverShell(caller), plan).files());
+        run("folders");
     }
 
     @Test

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The findings of a plan besides its changes, conflicts and violations. Immutable.
  *
- * @param storeId the id of the tree, which a change id includes
  * @param base the origin of the state with which the files and the tree were compared
  * @param baseCommit the commit at which the folder was last applied, or from which it was exported; null without a base
  * @param drift the differences that stay, as changes from the files to the tree: {@code before} is the node in the files, and
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param alreadyApplied the commit by which this folder has made the expected change before; otherwise null
  */
 public record FolderReport(
-        String storeId,
         Base base,
         @Nullable CommitId baseCommit,
         List<ConfigChange> drift,

@@ -468,6 +468,11 @@ public final class Repository {
         return new ObjectBatch(meta.compress());
     }
 
+    /** Returns the id in the ref {@code meta}. */
+    public String storeId() {
+        return meta.storeId();
+    }
+
     /** Returns the time in microseconds since 1970. */
     public long now() {
         return CommitObject.micros(settings.clock().instant());

@@ -29,6 +29,9 @@ public interface TreeService {
     /** Returns the name of the branch that a request without one means. */
     String branch();
 
+    /** Returns the id of the tree, which its copies and backups share. */
+    String storeId();
+
     /**
      * Reads the newest state of a branch from the store. Writes begin here.
      *

@@ -20,6 +20,7 @@ import io.revtree.Reference;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import io.revtree.Violation;
+import io.revtree.folder.FolderReport;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.json.TreeJson;
@@ -209,6 +210,21 @@ record Answers(Schemas schemas) {
                 violations(answer),
                 answer.has("violation_count") ? number(answer, "violation_count") : 0,
                 id == null ? null : ChangeId.parse(id));
+    }
+
+    /** Reads the findings about a folder. */
+    FolderReport report(JsonObject answer) {
+        return new FolderReport(
+                FolderReport.Base.valueOf(text(answer, "base").toUpperCase(Locale.ROOT)),
+                commitIdOrNull(answer, "base_commit"),
+                list(answer, "drift", this::change),
+                texts(answer, "removals"),
+                texts(answer, "empty_patterns"),
+                commitIdOrNull(answer, "already_applied"));
+    }
+
+    private static @Nullable CommitId commitIdOrNull(JsonObject object, String name) {
+        return object.has(name) ? CommitId.parse(text(object, name)) : null;
     }
 
     /** Reads the outcome of a write, with at most so many of its changes. */

@@ -69,7 +69,7 @@ record Refusals(String server, boolean hasToken, Answers answers) {
         String detail = Answers.text(problem, "detail");
         if (status == 413) {
             return RequestException.unfit(
-                    detail + "; a command is one request, so import or edit a smaller part of the tree");
+                    detail + "; a command is one request, so import, edit or apply a smaller part of the tree");
         }
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);

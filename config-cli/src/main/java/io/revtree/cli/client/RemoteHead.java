@@ -38,7 +38,9 @@ final class RemoteHead extends RemoteState implements TreeHead {
 
     @Override
     public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
-        throw new UnsupportedOperationException();
+        return connection.json(
+                requests.of(folder, how, options, branch),
+                answer -> new FolderOutcome(answers.outcome(answer, options.changesMax()), answers.report(answer)));
     }
 
     @Override

@@ -82,6 +82,11 @@ public final class ServerClient implements TreeService, AutoCloseable {
         return known != null ? known : head(null).branch();
     }
 
+    @Override
+    public String storeId() {
+        return connection.json(ApiRequest.get("/v1/state"), state -> Answers.text(state, "store_id"));
+    }
+
     /** Returns the connection once a state has come over it. That proves a server of this API, and brings a schema. */
     private Connection checked() {
         String unused = branch();

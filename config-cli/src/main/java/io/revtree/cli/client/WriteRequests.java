@@ -3,8 +3,11 @@ package io.revtree.cli.client;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.revtree.MergeChoice;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
+import io.revtree.service.json.FolderJson;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
@@ -26,23 +29,41 @@ import java.util.Locale;
 record WriteRequests(JsonCodec codec) {
 
     ApiRequest of(Write write, WriteOptions options, String branch) {
+        // The refusal of an unexpected change has all that the commit would change.
+        int changesMax = options.expect() == null ? options.changesMax() : Integer.MAX_VALUE;
+        return with(route(write), options, branch, changesMax).body(body(options, out -> {
+            if (write instanceof Write.Edits edits) {
+                edits(out, edits);
+            }
+        }));
+    }
+
+    /** Returns the request that applies a folder. Its dry run is a plan, which a reader may ask for. */
+    ApiRequest of(Folder folder, ApplyOptions how, WriteOptions options, String branch) {
+        // The number of changes also bounds the drift and the removals, and a report has all of them.
+        return with(post(options.isDryRun() ? "plan" : "apply"), options, branch, Integer.MAX_VALUE)
+                .flag("prune", how.prunes())
+                .flag("exact", how.isExact())
+                .flag("allow_empty", how.allowsEmpty())
+                .with("planned_at", how.plannedAt() < 0 ? null : how.plannedAt())
+                .body(body(options, out -> FolderJson.folderMembers(out, folder, codec)));
+    }
+
+    private static ApiRequest with(ApiRequest request, WriteOptions options, String branch, int changesMax) {
         Choices choices = options.choices();
         Deadline deadline = options.deadline();
-        return route(write)
-                .with("branch", branch)
+        return request.with("branch", branch)
                 .flag("dry_run", options.isDryRun())
                 .flag("ignore_rules", options.ignoresRules())
                 .flag("keep_violations", options.keepsViolations())
                 .with("confirm_within", deadline == null ? null : RemoteConfirmations.parameter(deadline.within()))
                 .with("confirm_when_applied", deadline == null ? null : deadline.reconciler())
                 .with("expect", options.expect())
-                // The refusal of an unexpected change has all that the commit would change.
-                .with("changes", options.expect() == null ? options.changesMax() : Integer.MAX_VALUE)
+                .with("changes", changesMax)
                 .with("result", options.result())
                 .withEach("take", choices.take())
                 .with("onto", choices.onto())
-                .flag("in_advance", choices.isInAdvance())
-                .body(body(write, options));
+                .flag("in_advance", choices.isInAdvance());
     }
 
     private static ApiRequest route(Write write) {
@@ -70,7 +91,12 @@ record WriteRequests(JsonCodec codec) {
         return new ApiRequest("POST", "/v1/" + route);
     }
 
-    private String body(Write write, WriteOptions options) {
+    /** Writer of members into an open object. */
+    private interface Members {
+        void write(JsonWriter out) throws IOException;
+    }
+
+    private static String body(WriteOptions options, Members further) {
         StringWriter text = new StringWriter();
         try (JsonWriter out = new JsonWriter(text)) {
             out.setSerializeNulls(false);
@@ -86,9 +112,7 @@ record WriteRequests(JsonCodec codec) {
                 }
             }
             out.endArray();
-            if (write instanceof Write.Edits edits) {
-                edits(out, edits);
-            }
+            further.write(out);
             out.endObject();
         } catch (IOException e) {
             throw new UncheckedIOException(e); // a StringWriter does not throw

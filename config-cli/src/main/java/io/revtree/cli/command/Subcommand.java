@@ -32,11 +32,16 @@ public abstract class Subcommand implements Callable<Integer> {
     public Integer call() {
         if (!isPaged() || !terminal().hasReader()) {
             print(terminal().out());
-            return 0;
+            return exitCode();
         }
         try (Pager pager = new Pager(terminal())) {
             print(pager);
         }
+        return exitCode();
+    }
+
+    /** Returns the exit code of the command, which has run without an exception. */
+    protected int exitCode() {
         return 0;
     }
 
@@ -50,6 +55,8 @@ public abstract class Subcommand implements Callable<Integer> {
                 throw e;
             }
             note(landed + ", but " + e.getMessage());
+        } catch (Output.ReaderGoneException e) {
+            // The exit code stays that of the command.
         }
     }
 

@@ -148,7 +148,7 @@ final class Completer {
                     word, StreamSupport.stream(fixed.spliterator(), false).map(each -> each.toLowerCase(Locale.ROOT)));
         }
         return switch (argument.paramLabel()) {
-            case "FILE", "DIR", "PROGRAM", "COMMAND [ARGUMENT...]" -> List.of(FILES);
+            case "FILE", "DIR", "DIR|FILE", "PROGRAM", "COMMAND [ARGUMENT...]" -> List.of(FILES);
             case "COMMAND" -> commands(word);
             case "BRANCH" -> inTree(word, tree -> refs(tree, RefKind.BRANCH, word));
             case "TAG" -> inTree(word, tree -> refs(tree, RefKind.TAG, word));

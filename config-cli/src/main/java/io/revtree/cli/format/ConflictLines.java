@@ -5,11 +5,15 @@ import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.FieldPath;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.value.SourceLocation;
 import io.revtree.value.ShortSecrets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,18 +39,34 @@ public final class ConflictLines {
 
     /** Prints the conflicts, and returns the number of lines. Conflicts within one JSON value share a line. */
     public int print(List<Conflict> conflicts) {
-        List<String> lines = conflicts.stream().map(this::line).distinct().toList();
+        List<String> lines = conflicts.stream()
+                .map(conflict -> out.style().conflict("! " + place(conflict)) + ": " + sides(conflict, json))
+                .distinct()
+                .toList();
         lines.forEach(out::line);
         return lines.size();
+    }
+
+    /**
+     * Returns the lines of conflicts without colours, each with the location of its value in a file.
+     *
+     * @param locator returns the location of a conflict; null if no file has the value
+     */
+    public static List<String> located(
+            List<Conflict> conflicts, Json json, Function<Conflict, @Nullable SourceLocation> locator) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        for (Conflict conflict : conflicts) {
+            lines.computeIfAbsent(place(conflict) + ": " + sides(conflict, json), line -> {
+                SourceLocation location = locator.apply(conflict);
+                return "! " + (location == null ? "" : location + ": ") + line;
+            });
+        }
+        return List.copyOf(lines.values());
     }
 
     /** Returns the path of a conflict, followed by the field if there is one. */
     public static String place(Conflict conflict) {
         FieldPath field = field(conflict, values(conflict));
-        return place(conflict, field);
-    }
-
-    private static String place(Conflict conflict, FieldPath field) {
         return conflict.path() + (field.steps().isEmpty() ? "" : " " + field);
     }
 
@@ -68,13 +88,13 @@ public final class ConflictLines {
         return new FieldPath(steps.subList(0, Math.min(length, steps.size())));
     }
 
-    private String line(Conflict conflict) {
+    private static String sides(Conflict conflict, Json json) {
         List<@Nullable ConflictValue> values = values(conflict);
         FieldPath field = field(conflict, values);
         boolean isRun = values.stream().anyMatch(value -> value != null && value.count() > 0);
         List<String> texts = conflict.field().isEmpty()
                 ? Stream.of(conflict.base(), conflict.ours(), conflict.theirs())
-                        .map(this::node)
+                        .map(node -> node(node, json))
                         .toList()
                 : values.stream()
                         .map(value -> value != null ? ShortSecrets.in(value.json()) : isRun ? "[]" : "unset")
@@ -85,10 +105,10 @@ public final class ConflictLines {
             sides.add(SIDES.get(side) + " " + excerpt(texts.get(side), texts)
                     + (value == null ? "" : note(value, field)));
         }
-        return out.style().conflict("! " + place(conflict, field)) + ": " + String.join(", ", sides);
+        return String.join(", ", sides);
     }
 
-    private String node(@Nullable Message node) {
+    private static String node(@Nullable Message node, Json json) {
         return node == null ? "absent" : ShortSecrets.in(json.line(node));
     }
 

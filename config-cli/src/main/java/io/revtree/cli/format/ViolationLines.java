@@ -32,9 +32,11 @@ public final class ViolationLines {
 
     /** Prints a violation, behind the location of its value unless that is null. */
     public void print(Violation violation, @Nullable SourceLocation location) {
-        out.line(out.style()
-                .conflict("! "
-                        + Text.plain(
-                                (location == null ? "" : location + ": ") + ShortSecrets.in(violation.toString()))));
+        out.line(out.style().conflict(line(violation, location)));
+    }
+
+    /** Returns the line of a violation without colours, with the location of its value unless that is null. */
+    public static String line(Violation violation, @Nullable SourceLocation location) {
+        return "! " + Text.plain((location == null ? "" : location + ": ") + ShortSecrets.in(violation.toString()));
     }
 }

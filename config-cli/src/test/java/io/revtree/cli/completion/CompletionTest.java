@@ -42,6 +42,9 @@ class CompletionTest {
                 .containsExactly("refs", "restore", "revert", "reconcile", "retry", "resume", "rekey");
         assertThat(complete("reconcile", "push", "/devices/*", "--", "./p")).containsExactly(":files");
         assertThat(complete("")).contains("get", "edit").doesNotContain("__complete");
+        assertThat(complete("plan", "con")).containsExactly(":files");
+        assertThat(complete("apply", "con")).containsExactly(":files");
+        assertThat(complete("plan", "config", "--format", "")).containsExactly("text", "markdown");
         assertThat(complete("help", "he")).containsExactly("help");
         assertThat(complete("get", "--de")).containsExactly("--depth", "--deep");
         assertThat(complete("get", "/", "--color=a")).containsExactly("--color=always", "--color=auto");

@@ -66,6 +66,8 @@ public final class Routes {
                 new Route("POST", "/v1/cherry-pick", WRITE, CommitsResource::cherryPick),
                 new Route("POST", "/v1/restore", WRITE, CommitsResource::restore),
                 new Route("POST", "/v1/undo", WRITE, CommitsResource::undo),
+                new Route("POST", "/v1/plan", READ, FolderResource::plan),
+                new Route("POST", "/v1/apply", WRITE, FolderResource::apply),
                 new Route("GET", "/v1/unconfirmed", READ, DeadlinesResource::list),
                 new Route("GET", "/v1/deadline", READ, DeadlinesResource::status),
                 new Route("POST", "/v1/confirm", WRITE, DeadlinesResource::confirm),

@@ -35,6 +35,7 @@ public final class StateResource {
                 call.tree()::schemaOf, ValueForm.of(call.request()).knownSchemas());
         return Reply.object(out -> {
                     out.name("default_branch").value(call.tree().branch());
+                    out.name("store_id").value(call.tree().storeId());
                     TreeJson.commit(out.name("commit"), state.commit());
                     values.schemaMembers(out, state.schema());
                 })

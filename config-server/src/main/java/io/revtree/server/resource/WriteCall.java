@@ -24,6 +24,7 @@ final class WriteCall {
     private final Call call;
     private @Nullable String message;
     private Choices choices = Choices.NONE;
+    private boolean isAlwaysDryRun;
 
     WriteCall(Call call) {
         this.call = call;
@@ -69,6 +70,12 @@ final class WriteCall {
                 });
     }
 
+    /** Makes the write a dry run, whatever its parameters say. */
+    WriteCall previewing() {
+        isAlwaysDryRun = true;
+        return this;
+    }
+
     /** Makes the commit, and answers with its outcome. */
     Reply reply(Write write) {
         return reply(write, (outcome, reply) -> reply);
@@ -80,11 +87,21 @@ final class WriteCall {
      * @param committed completes the answer if the branch has moved. It reads nothing from the store, which could fail
      */
     Reply reply(Write write, BiFunction<Outcome, Reply, Reply> committed) {
+        return answer((head, options) -> {
+            Outcome outcome = head.write(write, options);
+            Reply reply = Reply.object(out -> call.json().outcomeMembers(out, outcome));
+            Commit commit = outcome.commit();
+            return commit == null ? reply : committed.apply(outcome, reply.showing(commit));
+        });
+    }
+
+    /** Reads and checks the options, and passes them to a function that writes and answers. */
+    Reply answer(BiFunction<TreeHead, WriteOptions, Reply> write) {
         Parameters parameters = call.parameters();
         String expected = parameters.text("expect");
         WriteOptions options = new WriteOptions(
                 message,
-                parameters.flag("dry_run"),
+                parameters.flag("dry_run") || isAlwaysDryRun,
                 expected == null ? null : ChangeId.parse(expected),
                 choices,
                 parameters.changesMax(),
@@ -96,14 +113,10 @@ final class WriteCall {
         call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();
-        Outcome outcome;
         try {
-            outcome = head.write(write, options);
+            return write.apply(head, options);
         } catch (UnexpectedChangeException e) {
             return Problem.of(e, call.json(), options.changesMax());
         }
-        Reply reply = Reply.object(out -> call.json().outcomeMembers(out, outcome));
-        Commit commit = outcome.commit();
-        return commit == null ? reply : committed.apply(outcome, reply.showing(commit));
     }
 }

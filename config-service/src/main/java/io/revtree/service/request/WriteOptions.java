@@ -73,6 +73,17 @@ public record WriteOptions(
     }
 
     /**
+     * Returns these options for one change only.
+     *
+     * @param change the id of the change that may land
+     * @return the options
+     */
+    public WriteOptions expecting(ChangeId change) {
+        return new WriteOptions(
+                message, isDryRun, change, choices, changesMax, result, ignoresRules, keepsViolations, deadline);
+    }
+
+    /**
      * Returns the deadline that the two parameters of a request ask for.
      *
      * @param within the value of {@code confirm_within}, or null

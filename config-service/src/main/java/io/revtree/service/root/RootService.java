@@ -86,6 +86,11 @@ public final class RootService implements TreeService {
         return root.name();
     }
 
+    @Override
+    public String storeId() {
+        return root.storeId();
+    }
+
     private ConfigBranch branch(@Nullable String name) {
         return name == null || name.equals(root.name()) ? root : root.branch(name);
     }

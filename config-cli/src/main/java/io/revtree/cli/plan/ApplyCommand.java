@@ -1,0 +1,150 @@
+package io.revtree.cli.plan;
+
+import io.revtree.ChangeId;
+import io.revtree.ConfigPreview;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.Violation;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.folder.FolderFiles;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.cli.write.CommitCommand;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.FolderReport;
+import io.revtree.service.FolderOutcome;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.SourceLocation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The {@code apply} command, which merges a folder of files or a saved plan into the tree. */
+@Command(
+        name = "apply",
+        description = {
+            "Merge a folder of files or a saved plan into the tree, and print the id of the commit.",
+            "Changes that others have made in the tree stay. A saved plan has its options, and lands only if it still"
+                    + " makes the change that it showed."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree apply config --prune -m 'close the site in Faro'",
+            "  revtree apply change.plan"
+        })
+public final class ApplyCommand extends CommitCommand {
+
+    @Parameters(paramLabel = "DIR|FILE", description = "The folder with revtree.yaml, or a file from plan --out.")
+    private Path source = Path.of("");
+
+    @Mixin
+    private FolderOptions merge = new FolderOptions();
+
+    /** The files of the folder; null for a saved plan. */
+    private @Nullable FolderFiles files;
+
+    @Override
+    protected void run(Output out) {
+        if (Files.isDirectory(source)) {
+            applyFolder(out);
+        } else {
+            applyPlan(SavedPlan.read(source), out);
+        }
+    }
+
+    private void applyFolder(Output out) {
+        WriteOptions options = options(null, Choices.of(merge.take(), null), false);
+        try (TreeConnection tree = open()) {
+            FolderFiles read = FolderFiles.read(source, tree.head().schema(), terminal());
+            files = read;
+            Application application = new Application(read.folder(), merge.how());
+            commit(tree, out, () -> explained(application.run(tree, options, terminal())));
+        }
+    }
+
+    private void applyPlan(SavedPlan plan, Output out) {
+        WriteOptions options = options(null, Choices.of(plan.take(), null), false);
+        refuseContradictions(plan, options.expect());
+        try (TreeConnection tree = open()) {
+            Application application = new Application(plan.folderFor(tree), plan.how());
+            commit(tree, out, () -> {
+                FolderOutcome applied = application.run(tree, options.expecting(plan.change()), terminal());
+                requireHolds(plan.change(), applied);
+                return explained(applied);
+            });
+        } catch (UnexpectedChangeException e) {
+            throw new CommandFault(
+                    source + " no longer holds, since the nodes that it changes were changed in the tree; nothing was"
+                            + " committed. The change as it would be now is printed; plan again",
+                    e);
+        }
+    }
+
+    /** Refuses options that would make another change than that of the plan. The plan's own may be repeated. */
+    private void refuseContradictions(SavedPlan plan, @Nullable ChangeId expected) {
+        ApplyOptions given = merge.how();
+        ApplyOptions saved = plan.how();
+        List<String> take = merge.take();
+        refuseIf(given.prunes() && !saved.prunes(), "without --prune");
+        refuseIf(given.isExact() && !saved.isExact(), "without --exact");
+        refuseIf(given.allowsEmpty() && !saved.allowsEmpty(), "without --allow-empty");
+        refuseIf(!take.isEmpty() && !Set.copyOf(take).equals(Set.copyOf(plan.take())), "without this --take");
+        refuseIf(expected != null && !expected.equals(plan.change()), "for another change than that of --expect");
+    }
+
+    private void refuseIf(boolean contradicts, String how) {
+        if (contradicts) {
+            throw usage(source + " was planned " + how + "; leave the option out, or plan again");
+        }
+    }
+
+    /** Refuses the dry run of a plan that no longer holds. The service only compares the id of a commit. */
+    private void requireHolds(ChangeId planned, FolderOutcome applied) {
+        Outcome now = applied.outcome();
+        if (isDryRun()
+                && applied.report().alreadyApplied() == null
+                && now.conflicts().isEmpty()
+                && !planned.equals(now.changeId())) {
+            throw new UnexpectedChangeException(
+                    planned,
+                    new ConfigPreview(
+                            now.changes().shown(), List.of(), now.violations(), now.violationCount(), now.changeId()));
+        }
+    }
+
+    /** Tells the user where the tree still differs from the files. */
+    private Outcome explained(FolderOutcome applied) {
+        FolderReport report = applied.report();
+        if (report.alreadyApplied() != null) {
+            note("this plan is already applied, by commit " + report.alreadyApplied());
+            return applied.outcome();
+        }
+        if (!report.drift().isEmpty()) {
+            note("drift stays in " + Text.count(report.drift().size(), "node", "nodes") + "; revtree plan lists it");
+        }
+        if (!report.removals().isEmpty()) {
+            note(Text.count(report.removals().size(), "node without a file stays", "nodes without files stay")
+                    + "; revtree plan lists the removals, and --prune"
+                    + (report.emptyPatterns().isEmpty() ? "" : " with --allow-empty") + " makes them");
+        }
+        return applied.outcome();
+    }
+
+    @Override
+    protected String conflictAdvice() {
+        return files == null ? source + " no longer holds; plan again" : FolderOptions.ADVICE;
+    }
+
+    @Override
+    protected @Nullable SourceLocation locate(Violation violation) {
+        return files == null ? null : files.locate(violation);
+    }
+}

@@ -1,0 +1,135 @@
+package io.revtree.cli.plan;
+
+import io.revtree.ChangeId;
+import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.folder.FolderFiles;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.folder.Folder;
+import io.revtree.service.FolderOutcome;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.WriteOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** The {@code plan} command, which prints what {@code apply} would do, and can save that. */
+@Command(
+        name = "plan",
+        description = {
+            "Print what applying a folder of files would change, and commit nothing.",
+            "The plan also has the drift that stays, the nodes whose files are gone, conflicts and violations. The exit"
+                    + " code is 1 if there are conflicts or violations. The id of the change goes to stderr."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree plan config --out change.plan --format markdown > comment.md",
+            "  revtree plan config --exact --prune --exit-code    # 4 if the tree differs from the files"
+        })
+public final class PlanCommand extends ServiceCommand {
+
+    private static final int HAS_CHANGES = 4;
+
+    /** The values of {@code --format}. */
+    enum Layout {
+        TEXT,
+        MARKDOWN
+    }
+
+    @Parameters(paramLabel = "DIR", description = "The folder with revtree.yaml, as export --dir writes it.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Save the plan for apply, unless it has conflicts or violations.")
+    private @Nullable Path file;
+
+    @Option(names = "--exit-code", description = "End with exit code 4 if the plan has changes.")
+    private boolean tellsChanges;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            converter = LayoutConverter.class,
+            description = "text, or markdown for a comment in a pull request; by default text.")
+    private Layout layout = Layout.TEXT;
+
+    @Mixin
+    private FolderOptions merge = new FolderOptions();
+
+    private boolean hasChanges;
+
+    @Override
+    protected boolean isPaged() {
+        return true;
+    }
+
+    @Override
+    protected int exitCode() {
+        return tellsChanges && hasChanges ? HAS_CHANGES : 0;
+    }
+
+    @Override
+    protected void run(Output out) {
+        List<String> take = merge.take();
+        WriteOptions dryRun = new WriteOptions(null, true, null, Choices.of(take, null), Integer.MAX_VALUE, null);
+        try (TreeConnection tree = openToRead()) {
+            FolderFiles files = FolderFiles.read(directory, tree.head().schema(), terminal());
+            Folder folder = files.folder();
+            FolderOutcome planned = new Application(folder, merge.how()).run(tree, dryRun, terminal());
+            Outcome outcome = planned.outcome();
+            Findings findings = new Findings(planned, files, tree);
+            hasChanges = outcome.changes().count() > 0;
+            String obstacles = findings.obstacles();
+            ChangeId id = outcome.changeId();
+            if (file != null && obstacles.isEmpty()) {
+                SavedPlan.write(file, tree, folder, merge.how(), take, Objects.requireNonNull(id));
+            }
+            ExpectOption.tell(id, terminal());
+            print(findings.report(), out);
+            if (!obstacles.isEmpty()) {
+                throw new CommandFault("the plan has " + obstacles
+                        + (file == null ? "" : "; " + file + " was not written") + ". "
+                        + (outcome.conflicts().isEmpty() ? "Correct the files" : FolderOptions.ADVICE));
+            }
+        }
+    }
+
+    private void print(PlanReport report, Output out) {
+        try {
+            if (layout == Layout.MARKDOWN) {
+                MarkdownPlan.print(report, out);
+            } else {
+                report.print(out);
+            }
+            out.flush();
+        } catch (Output.ReaderGoneException e) {
+            // The exit code tells a script about the plan, however much of it was read.
+        }
+    }
+
+    /** Reads the value of {@code --format}. */
+    static final class LayoutConverter implements ITypeConverter<Layout> {
+
+        @Override
+        public Layout convert(String text) {
+            return switch (text) {
+                case "text" -> Layout.TEXT;
+                case "markdown" -> Layout.MARKDOWN;
+                default -> throw new TypeConversionException("'" + text + "' is neither text nor markdown");
+            };
+        }
+    }
+}

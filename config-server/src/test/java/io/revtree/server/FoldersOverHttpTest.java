@@ -1,0 +1,94 @@
+package io.revtree.server;
+
+import static io.revtree.server.ServedNetwork.json;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests of the routes that plan and apply a folder. */
+class FoldersOverHttpTest {
+
+    private static final String OLT = "{\"path\": \"/devices/olt-01\", \"value\": {\"id\": \"olt-01\", \"vlan\": 9}}";
+
+    private final ServedNetwork network;
+
+    FoldersOverHttpTest(@TempDir Path folder) {
+        network = new ServedNetwork(
+                ServedNetwork.memory(),
+                store -> ServedNetwork.createWithSecrets(store, folder),
+                builder -> builder.withoutLogin("anna"));
+    }
+
+    @AfterEach
+    void close() {
+        network.close();
+    }
+
+    private HttpResponse<String> post(String route, String files) {
+        return network.send(
+                "POST",
+                "/v1/" + route,
+                "application/json",
+                "{\"name\": \"config\", \"patterns\": [\"/devices/*\"], \"files\": [" + files + "]}");
+    }
+
+    private JsonObject head() {
+        return json(network.get("/v1/state")).getAsJsonObject("commit");
+    }
+
+    @Test
+    void aPlanNeverCommitsAndItsChangeLandsOnce() {
+        JsonObject before = head();
+        JsonObject plan = json(post("plan?exact&dry_run=false", OLT));
+
+        assertThat(head()).isEqualTo(before);
+        assertThat(plan.get("outcome").getAsString()).isEqualTo("previewed");
+        assertThat(plan.get("removals")).hasToString("[\"/devices/olt-02\"]");
+
+        String apply =
+                "apply?exact&expect=" + plan.get("change_id").getAsString() + "&planned_at=" + before.get("sequence");
+        assertThat(post(apply, OLT.replace("9", "10")).statusCode()).isEqualTo(409);
+        JsonObject commit = json(post(apply, OLT));
+        assertThat(commit.get("id")).isEqualTo(head().get("id"));
+        assertThat(json(post(apply, OLT)).get("already_applied")).isEqualTo(commit.get("id"));
+    }
+
+    @Test
+    void filesThatDoNotFitAreRefused() {
+        for (String files : new String[] {
+            OLT + "," + OLT,
+            OLT.replace("/devices/olt-01", "/devices"),
+            OLT.replace("/devices/olt-01", "/nothing/olt-01"),
+            OLT.replace("/devices/olt-01", "/logicalDevices/olt-01"),
+            OLT.replace("/devices/olt-01", "devices//"),
+            OLT.replace("/devices/olt-01", "/devices/olt-02"),
+            OLT.replace("vlan", "colour"),
+            OLT.replace("\"vlan\": 9", "\"snmp_community\": \"correct-horse\"")
+        }) {
+            HttpResponse<String> refused = post("plan?exact", files);
+
+            assertThat(refused.statusCode()).as("%s: %s", files, refused.body()).isIn(400, 409, 422);
+            assertThat(refused.body()).doesNotContain("correct-horse");
+        }
+        assertThat(post("plan?planned_at=soon", OLT).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void aFolderCanHaveMoreFilesThanACommitHasEdits() {
+        String files = IntStream.rangeClosed(0, 10_000)
+                .mapToObj(n -> OLT.replace("olt-01", "onu-" + n))
+                .collect(joining(","));
+
+        JsonObject plan = json(post("plan?changes=1", files));
+
+        assertThat(plan.get("change_count")).as("%s", plan).hasToString("10001");
+        assertThat(plan.getAsJsonArray("changes")).hasSize(1);
+    }
+}

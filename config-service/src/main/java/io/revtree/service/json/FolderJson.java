@@ -1,0 +1,113 @@
+package io.revtree.service.json;
+
+import com.google.gson.stream.JsonWriter;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigPath;
+import io.revtree.FilePatterns;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
+import io.revtree.json.JsonCodec;
+import io.revtree.json.JsonPart;
+import io.revtree.service.Place;
+import io.revtree.service.TreeState;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The JSON of a folder, as requests and saved plans have it, and of the report about one. */
+public final class FolderJson {
+
+    private FolderJson() {}
+
+    /**
+     * Writes the members {@code name}, {@code patterns}, {@code exported} and {@code files} into an open object.
+     *
+     * @param out the writer
+     * @param folder the folder
+     * @param codec the codec for the messages of its files
+     * @throws IOException if the writer fails
+     */
+    public static void folderMembers(JsonWriter out, Folder folder, JsonCodec codec) throws IOException {
+        out.name("name").value(folder.name());
+        TreeJson.texts(out, "patterns", folder.patterns());
+        CommitId exported = folder.exported();
+        if (exported != null) {
+            out.name("exported").value(exported.toString());
+        }
+        out.name("files").beginArray();
+        for (Map.Entry<String, Message> file : folder.files().entrySet()) {
+            out.beginObject().name("path").value(file.getKey());
+            out.name("value").jsonValue(codec.line(file.getValue())).endObject();
+        }
+        out.endArray();
+    }
+
+    /**
+     * Reads the members that {@link #folderMembers} writes.
+     *
+     * @param object the object that has them
+     * @param codec the codec for the messages of the files
+     * @param head the state whose schema gives the files their types
+     * @return the folder
+     * @throws io.revtree.ConfigException if a member is missing, or does not fit the schema
+     */
+    public static Folder read(JsonPart object, JsonCodec codec, TreeState head) {
+        List<String> patterns =
+                object.required("patterns").items().stream().map(JsonPart::text).toList();
+        FilePatterns covered = FilePatterns.of(head.schema(), patterns);
+        Descriptor root = head.place("/").type();
+        Map<String, Message> files = new LinkedHashMap<>();
+        for (JsonPart file : object.required("files").items()) {
+            file.refuseOthers("path", "value");
+            JsonPart path = file.required("path");
+            if (!covered.isFile(path.text())) {
+                throw path.refusal("the path matches no pattern; correct it, or add its pattern");
+            }
+            Descriptor type = Place.of(root, ConfigPath.parse(path.text())).type();
+            if (files.put(path.text(), codec.read(file.required("value"), type)) != null) {
+                throw path.refusal("another file has this path; give each node once");
+            }
+        }
+        JsonPart exported = object.member("exported");
+        return new Folder(
+                object.required("name").text(),
+                patterns,
+                exported == null ? null : CommitId.parse(exported.text()),
+                files);
+    }
+
+    /**
+     * Writes the members of a report into an open object.
+     *
+     * @param out the writer
+     * @param report the report
+     * @param json the writer of changes
+     * @param max the greatest number of entries in {@code drift} and in {@code removals}
+     * @throws IOException if the writer fails
+     */
+    public static void reportMembers(JsonWriter out, FolderReport report, TreeJson json, int max) throws IOException {
+        out.name("base").value(report.base().name().toLowerCase(Locale.ROOT));
+        CommitId base = report.baseCommit();
+        if (base != null) {
+            out.name("base_commit").value(base.toString());
+        }
+        out.name("drift_count").value(report.drift().size());
+        out.name("drift").beginArray();
+        for (ConfigChange change : report.drift().stream().limit(max).toList()) {
+            json.change(out, change);
+        }
+        out.endArray();
+        out.name("removal_count").value(report.removals().size());
+        TreeJson.texts(out, "removals", report.removals().stream().limit(max).toList());
+        TreeJson.texts(out, "empty_patterns", report.emptyPatterns());
+        CommitId applied = report.alreadyApplied();
+        if (applied != null) {
+            out.name("already_applied").value(applied.toString());
+        }
+    }
+}
