@@ -152,6 +152,12 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     "ms",
                     450,
                     figures -> starts(figures, "get /devices/olt-01")),
+            atMost("revtree plan for 10,000 files, as a process", "s", 5, figures -> plans(figures, 10_000)),
+            atMost(
+                    "the same for 100,000 files, relative to 10,000",
+                    "times",
+                    10,
+                    figures -> plans(figures, 100_000) / plans(figures, 10_000)),
             atMost(
                     "collect 100,000 dead of 1,000,000 objects, RocksDB, in a heap of 256 MB",
                     "s",
@@ -396,6 +402,10 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
 
     private static double starts(Figures figures, String command) {
         return figures.counter("CommandStarts.besideOther", "millis", "command=" + command);
+    }
+
+    private static double plans(Figures figures, int files) {
+        return figures.counter("FolderPlans.plan", "seconds", "files=" + files);
     }
 
     private static double adds(Figures figures, String store) {
