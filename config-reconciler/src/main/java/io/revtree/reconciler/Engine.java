@@ -65,6 +65,7 @@ final class Engine {
     private final Queue<Outcome> arrived = new ConcurrentLinkedQueue<>();
 
     private volatile Registration onClose = () -> {};
+    private volatile Registration deadlines = () -> {};
     private volatile @Nullable Thread collector;
     private volatile @Nullable String problem;
     private volatile boolean isSignalled;
@@ -98,6 +99,7 @@ final class Engine {
 
     void start() {
         onClose = ledger.onClose(() -> stop(Duration.ZERO));
+        deadlines = root.keepDeadlines();
         calls.start();
         thread.start();
         lease.start();
@@ -128,6 +130,7 @@ final class Engine {
             SystemCalls.unpark(collecting);
             SystemCalls.await(collecting, AFTER_INTERRUPT_NANOS);
         }
+        deadlines.close();
         onClose.close();
     }
 

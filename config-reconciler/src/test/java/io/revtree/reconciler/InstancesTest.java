@@ -102,7 +102,7 @@ class InstancesTest extends Campuses {
         push.close();
         root.reconcilers().forget("push");
         assertThat(root.reconcilers().list()).isEmpty();
-        assertThat(store.listRefs("leases/")).isEmpty();
+        assertThat(store.listRefs("leases/reconciler/")).isEmpty();
         closing(profiles.start(target -> {}));
         arrived(root);
         assertThat(status(root).targets()).isEqualTo(2);
@@ -121,7 +121,7 @@ class InstancesTest extends Campuses {
         assertThatThrownBy(() -> Reconciler.builder(root, "push", SWITCHES, Profile.class)
                         .start(target -> {}))
                 .isInstanceOf(TypeMismatchException.class);
-        assertThat(store.listRefs("leases/")).isEmpty();
+        assertThat(store.listRefs("leases/reconciler/")).isEmpty();
         assertThat(root.reconcilers().list()).isEmpty();
     }
 
@@ -132,7 +132,7 @@ class InstancesTest extends Campuses {
         assertThatThrownBy(() -> start(root))
                 .isInstanceOf(UnreadableTreeException.class)
                 .hasMessageContaining("revtree upgrade");
-        assertThat(store.listRefs("leases/")).isEmpty();
+        assertThat(store.listRefs("leases/reconciler/")).isEmpty();
         assertThat(root.reconcilers().list()).isEmpty();
     }
 

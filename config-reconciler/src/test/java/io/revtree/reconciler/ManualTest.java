@@ -2,12 +2,14 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.CommitOptions;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
 import io.revtree.reconciler.Reconciler.OnDrift;
 import io.revtree.status.Arrival;
+import io.revtree.status.Deadline;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +69,19 @@ class ManualTest extends Campuses {
         assertThat(devices.vlan(path("s0"))).isEqualTo(20);
         assertThat(devices.mtus).containsEntry(path("s0"), 1500);
         assertIsInTheManual("## Library");
+    }
+
+    @Test
+    void theExampleOfADeadlineIsConfirmedByItsDevice() throws IOException {
+        ConfigRoot root = create(1);
+        start(root);
+
+        Deadline deadline = new Deadline(Duration.ofMinutes(5), "push");
+        root.with(CommitOptions.standard().deadline(deadline)).setField("/sites/a/switches/s0", "vlan", 20);
+
+        await(() -> root.confirmations().unconfirmed().isEmpty());
+        assertThat(root.get(path("s0"), Switch.class).getVlan()).isEqualTo(20);
+        assertIsInTheManual("## Commits that the devices confirm");
     }
 
     @Test

@@ -86,7 +86,7 @@ final class ReconcilerSimulation {
         root.reconcilers().resume(NAME);
         catchUp(root);
 
-        // An idle reconciler writes its lease only, once it has saved its cursor.
+        // An idle reconciler writes its leases only, once it has saved its cursor.
         scheduler.rest(15 * SECOND);
         movedRefs.clear();
         int blobs = state.everWritten().size();
@@ -94,7 +94,7 @@ final class ReconcilerSimulation {
         scheduler.rest(12 * SECOND);
         check(trace.count() - calls < IDLE_CALLS_MAX, "an idle reconciler asks the store without a pause");
         check(
-                movedRefs.equals(Set.of(Instance.LEASE))
+                movedRefs.equals(Set.of(Instance.LEASE, "leases/deadlines"))
                         && blobs == state.everWritten().size(),
                 "an idle reconciler writes " + movedRefs);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReconcilerSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(56));
+    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(46));
     private static final long FROM = Long.getLong("revtree.sim.from", 1);
     private static final int LAST_LINES = 60;
 

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.status.Deadline;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
@@ -111,6 +114,44 @@ class FleetReconcilerTest {
         awaitArrival();
 
         assertThat(get("shop")).contains(ONE_DAY);
+    }
+
+    @Test
+    void aRefusedConfigurationIsTakenBackAlsoFromTheServerThatAcceptedIt() throws Exception {
+        DeadlineStatus end = changeBothProfiles("soon");
+
+        assertThat(end.state()).isEqualTo(DeadlineStatus.State.TAKEN_BACK);
+        assertThat(root.head().commit().message()).startsWith("nginx failed permanently: ");
+        assertThat(List.of(get("shop"), get("blog"), get("admin"))).allMatch(answer -> answer.contains(ONE_HOUR));
+        // A server that had not accepted the commit would have needed no call for the way back.
+        assertThat(await("admin", State.APPLIED).appliedCommit()).isEqualTo(end.result());
+    }
+
+    @Test
+    void anAcceptedConfigurationIsConfirmedByTheServers() throws Exception {
+        DeadlineStatus end = changeBothProfiles("1d");
+
+        assertThat(end.state()).isEqualTo(DeadlineStatus.State.CONFIRMED);
+        assertThat(List.of(get("shop"), get("blog"), get("admin"))).allMatch(answer -> answer.contains(ONE_DAY));
+    }
+
+    /** Makes a commit that the servers are to confirm, and returns its outcome once that has arrived. */
+    private DeadlineStatus changeBothProfiles(String publicExpires) throws InterruptedException {
+        root.reconcilers().pause("nginx", "test"); // until the id of the commit is known
+        Deadline deadline = new Deadline(Duration.ofMinutes(5), "nginx");
+        root.with(CommitOptions.standard().deadline(deadline)).transactVoid(edits -> {
+            edits.setField("/profiles/public", "expires", publicExpires);
+            edits.setField("/profiles/private", "expires", "1d");
+        });
+        String commit = root.head().commit().id().toString();
+        root.reconcilers().resume("nginx");
+        long began = System.nanoTime();
+        while (!root.confirmations().status(commit).hasEnded()) {
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(PATIENCE);
+            LockSupport.parkNanos(10_000_000);
+        }
+        awaitArrival();
+        return root.confirmations().status(commit);
     }
 
     @Test
