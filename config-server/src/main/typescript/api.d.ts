@@ -273,3 +273,22 @@ interface Arrival {
   failing: number;
   complete: boolean;
 }
+
+/** The state of a commit that is taken back unless it is confirmed. */
+interface Deadline {
+  commit: string;
+  branch: string;
+  author: string;
+  subject: string;
+  state: 'WAITING' | 'CONFIRMING' | 'TAKING_BACK' | 'CONFIRMED' | 'TAKEN_BACK';
+  /** The seconds until the deadline. */
+  left: number;
+  /** The reconciler that confirms the commit. */
+  reconciler?: string;
+  /** Why the commit was decided. */
+  reason?: string;
+  /** The commit that took it back, or the merge commit that its confirmation added. */
+  result?: string;
+  /** Why the decision could not be carried out yet. */
+  problem?: string;
+}

@@ -11,7 +11,7 @@ export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 export const BRANCH = new URLSearchParams(location.search).get('branch') ?? '';
 
 /** The routes that do not depend on a branch. */
-const OF_ALL_BRANCHES = /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/)/;
+const OF_ALL_BRANCHES = /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback)/;
 
 /** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
 const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;
@@ -84,14 +84,14 @@ async function exchange(url, request) {
  * Sends a request, and returns the JSON of the response.
  * @param {string} method
  * @param {string} url the URL from /v1/ on
- * @param {{body?: unknown, yaml?: string, conditions?: Record<string, string>}} content
+ * @param {{body?: unknown, yaml?: string, conditions?: Record<string, string>, signal?: AbortSignal}} content
  * @returns {Promise<any>}
  */
-export async function send(method, url, {body, yaml, conditions} = {}) {
+export async function send(method, url, {body, yaml, conditions, signal} = {}) {
   const headers = new Headers({'Revtree-Page': '1', ...conditions});
   if (body !== undefined) headers.set('Content-Type', 'application/json');
   if (yaml !== undefined) headers.set('Content-Type', 'application/yaml');
-  return jsonOf(await exchange(url, {method, headers, body: body === undefined ? yaml : toJson(body)}));
+  return jsonOf(await exchange(url, {method, headers, signal, body: body === undefined ? yaml : toJson(body)}));
 }
 
 /**

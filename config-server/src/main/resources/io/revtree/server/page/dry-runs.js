@@ -12,6 +12,7 @@ const TRIES = 3;
  * @typedef {object} Input
  * @property {string} message the message of the commit, which checks can read
  * @property {boolean} [ignoresRules] whether the commit is made in spite of the tree's rules; its dry runs show the violations
+ * @property {Query} [deadline] the parameters by which the commit waits for a confirmation
  * @property {Map<string, Side>} chosen the sides that win the conflicts, by their ids
  */
 
@@ -103,12 +104,12 @@ export const dryRun = (change, input) =>
  * @param {PendingChange} change
  * @param {Input} input
  * @param {DryRun} shown
- * @returns {Promise<Changes>}
+ * @returns {Promise<Changes & {deadline?: Deadline}>}
  */
-export const commit = async (change, {message, chosen, ignoresRules}, {conflicts, result}) =>
+export const commit = async (change, {message, chosen, ignoresRules, deadline}, {conflicts, result}) =>
   post(
     await requestOf(change, message),
-    {expect: result?.change_id, ignore_rules: ignoresRules ? 'true' : null},
+    {expect: result?.change_id, ignore_rules: ignoresRules ? 'true' : null, ...deadline},
     conflicts,
     (id) => chosen.get(id),
   );

@@ -7,6 +7,7 @@ import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
 import {checkView} from './check.js';
 import {compareView} from './compare.js';
 import {controls, mayLeave} from './controls.js';
+import {deadlines, followDeadlines, forgetDeadlines} from './deadlines.js';
 import {element, elements, entered, submitted} from './dom.js';
 import {failure, unknownView} from './failures.js';
 import {findView} from './find.js';
@@ -126,6 +127,7 @@ async function show({isUpdate = false, scroll} = {}) {
   try {
     caller ??= await get('/v1/caller');
     startPolling(update);
+    followDeadlines(page, update);
     if (!shown) {
       shown = {url}; // the bar at the top, while the rest is read
       draw();
@@ -180,6 +182,7 @@ function askForLogin() {
   viewWork.abort();
   updates.watch('');
   stopPolling();
+  forgetDeadlines();
   render(
     loginForm(() => {
       caller = null;
@@ -273,7 +276,7 @@ function frame(url, content) {
         ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
       >
     </header>
-    ${warnings(page)} ${divergence ? branchBar(page, divergence) : nothing}
+    ${deadlines} ${warnings(page)} ${divergence ? branchBar(page, divergence) : nothing}
     <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>
     ${toasts}`;
 }

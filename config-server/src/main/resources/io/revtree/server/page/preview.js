@@ -3,6 +3,8 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem} from './api.js';
 import {idOf} from './conflict-sides.js';
 import {choices} from './conflicts.js';
+import {deadlineChoice} from './deadline-choice.js';
+import {track} from './deadlines.js';
 import {element, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
 import {removalExtent} from './removal.js';
@@ -42,8 +44,9 @@ export async function preview(page, change) {
   dialog.setAttribute('aria-labelledby', 'preview-title');
   document.body.append(dialog);
   const draw = () => render(view(), dialog);
+  const deadline = deadlineChoice(page.branch, draw);
   const messageField = () => /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
-  const input = () => ({message: messageField().value.trim(), chosen: new Map(chosen), ignoresRules});
+  const input = () => ({message: messageField().value.trim(), chosen: new Map(chosen), ignoresRules, deadline: deadline.parameters()});
   const hasViolations = () => !!shown.result?.violation_count;
   const isRefused = () => hasViolations() && !ignoresRules;
   const mayIgnoreRules = page.caller.role === 'admin' && (!change.seen || change.seen.place.rules);
@@ -60,7 +63,9 @@ export async function preview(page, change) {
   const commitShown = async () => {
     const id = shown.result?.change_id;
     try {
-      made = await commit(change, input(), shown);
+      const outcome = await commit(change, input(), shown);
+      made = outcome;
+      if (outcome.deadline) track(outcome.deadline); // at once: the commit may have cut the line to the server
       dialog.close();
     } catch (caught) {
       const problem = asProblem(caught);
@@ -123,6 +128,7 @@ export async function preview(page, change) {
       </div>
       <div class="decision">
         <label>Why? <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
+        ${deadline.view()}
         ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
         ${hasViolations() && mayIgnoreRules ? ignoreBox() : nothing}

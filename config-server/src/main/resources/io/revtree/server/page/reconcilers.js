@@ -1,6 +1,7 @@
 // The reconcilers as a whole: their view, their link at the top, and the warning when one does not work.
-import {html, nothing, render} from './lit/lit-html.js';
+import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
+import './keyed-list.js';
 import {arrivalsOf, followArrivals, mark, number, progress, span, tally} from './marks.js';
 import * as places from './places.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
@@ -86,34 +87,6 @@ export const commitStatus = async (commit) =>
         </section>`,
     ),
   );
-
-/** A list whose items keep their elements while others come and go, so the focus and a selection stay with their item. */
-class KeyedList extends HTMLElement {
-  /** @type {Map<string, HTMLElement>} */
-  #items = new Map();
-
-  /** @param {Map<string, unknown>} templates the items by their keys, whose order never changes */
-  set items(templates) {
-    for (const [key, item] of this.#items) {
-      if (templates.has(key)) continue;
-      item.remove();
-      this.#items.delete(key);
-    }
-    let next = this.firstElementChild;
-    for (const [key, template] of templates) {
-      let item = this.#items.get(key);
-      if (item) {
-        next = item.nextElementSibling;
-      } else {
-        item = Object.assign(document.createElement('div'), {role: 'listitem'});
-        this.#items.set(key, this.insertBefore(item, next));
-      }
-      render(template, item);
-    }
-  }
-}
-
-customElements.define('keyed-list', KeyedList);
 
 /** @type {(templates: [string, unknown][], style: string) => unknown} */
 const keyed = (templates, style) =>
