@@ -86,6 +86,11 @@ final class Browser implements AutoCloseable {
                         .orElse(null));
     }
 
+    /** Waits until the element of a CSS selector no longer shows a text. */
+    void awaitOtherText(String selector, String text) {
+        boolean unused = await(selector + " without " + text, () -> !find(selector).getText().equals(text));
+    }
+
     /** Waits until no element has a CSS selector. */
     void awaitGone(String selector) {
         boolean unused = await(

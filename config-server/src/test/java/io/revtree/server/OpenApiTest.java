@@ -208,6 +208,10 @@ class OpenApiTest {
     @ParameterizedTest
     @MethodSource("operations")
     void theExampleOfAnOperationSucceeds(Operation operation) throws Exception {
+        if (operation.description.toString().contains("/Deadline")) {
+            network.patch("/v1/tree/devices/olt-01?confirm_within=1h", "{\"vlan\": 11}");
+        }
+
         HttpResponse<InputStream> response =
                 network.client.send(operation.example(network).build(), BodyHandlers.ofInputStream());
 
@@ -234,6 +238,15 @@ class OpenApiTest {
                         .sorted()
                         .collect(Collectors.joining(", ")))
                 .isEqualTo(known);
+    }
+
+    @Test
+    void everyOperationThatCommitsTakesADeadline() {
+        assertThat(operations().filter(operation -> operation.description.toString().matches(".*responses/(Outcome|Created).*")))
+                .isNotEmpty()
+                .allSatisfy(operation -> assertThat(operation.parameters("query"))
+                        .map(parameter -> parameter.get("name").getAsString())
+                        .contains("confirm_within", "confirm_when_applied"));
     }
 
     @Test

@@ -11,7 +11,8 @@ export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 export const BRANCH = new URLSearchParams(location.search).get('branch') ?? '';
 
 /** The routes that do not depend on a branch. */
-const OF_ALL_BRANCHES = /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback)/;
+const OF_ALL_BRANCHES =
+  /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback)/;
 
 /** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
 const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;

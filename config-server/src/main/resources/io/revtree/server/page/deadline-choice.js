@@ -32,21 +32,25 @@ export function deadlineChoice(branch, changed) {
     reconciler = target.value;
   };
   const confirmer = () =>
-    html`<label>Confirmed by
+    html`<label
+      >Confirmed by
       <select name="confirm_when_applied" @change=${chooseReconciler}>
         <option value="">a person</option>
         ${reconcilers.map((name) => html`<option value=${name}>${name}, once it is applied</option>`)}
-      </select></label>`;
+      </select></label
+    >`;
 
   return {
     parameters: () => ({confirm_within: within, confirm_when_applied: reconciler}),
     view: () =>
       html`<div class="deadline-choice">
-        <label>Keep it
+        <label
+          >Keep it
           <select name="confirm_within" @change=${chooseTime}>
             <option value="">without a confirmation</option>
             ${TIMES.map(([time, text]) => html`<option value=${time}>only if confirmed within ${text}</option>`)}
-          </select></label>
+          </select></label
+        >
         ${within && reconcilers.length ? confirmer() : nothing}
       </div>`,
   };

@@ -61,7 +61,8 @@ const open = () => [...rows.values()].filter(({status}) => !hasEnded(status));
 const nameOf = ({subject, commit}) => subject || places.revision(commit);
 
 /** @type {(method: string, route: string, rev?: string) => Promise<any>} */
-const ask = (method, route, rev) => send(method, withQuery(route, {rev}), {signal: AbortSignal.timeout(PATIENCE_MILLIS)});
+const ask = (method, route, rev) =>
+  send(method, withQuery(route, {rev}), {signal: AbortSignal.timeout(PATIENCE_MILLIS)});
 
 /**
  * Takes up the state of a commit, unless the banner has a newer one.
@@ -71,7 +72,7 @@ const ask = (method, route, rev) => send(method, withQuery(route, {rev}), {signa
 function learn(status, since) {
   const known = rows.get(status.commit);
   if (known && (hasEnded(known.status) || (known.since > since && !hasEnded(status)))) return;
-  rows.set(status.commit, {status, since, fault: known?.fault});
+  rows.set(status.commit, {status, since, fault: known?.status.state === status.state ? known.fault : ''});
   if (hasEnded(status)) {
     news = `${nameOf(status)}: ${outcome(status)}`;
     const ended = [...rows.values()].filter((row) => hasEnded(row.status));
@@ -261,5 +262,6 @@ function draw() {
     deadlines,
   );
   // A button goes when its work is done.
-  if (focused && !focused.isConnected) (element('section', deadlines) ?? element('main h1'))?.focus({preventScroll: true});
+  if (focused && !focused.isConnected)
+    (element('section', deadlines) ?? element('main h1'))?.focus({preventScroll: true});
 }

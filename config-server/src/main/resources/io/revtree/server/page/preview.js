@@ -46,7 +46,12 @@ export async function preview(page, change) {
   const draw = () => render(view(), dialog);
   const deadline = deadlineChoice(page.branch, draw);
   const messageField = () => /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
-  const input = () => ({message: messageField().value.trim(), chosen: new Map(chosen), ignoresRules, deadline: deadline.parameters()});
+  const input = () => ({
+    message: messageField().value.trim(),
+    chosen: new Map(chosen),
+    ignoresRules,
+    deadline: deadline.parameters(),
+  });
   const hasViolations = () => !!shown.result?.violation_count;
   const isRefused = () => hasViolations() && !ignoresRules;
   const mayIgnoreRules = page.caller.role === 'admin' && (!change.seen || change.seen.place.rules);
@@ -128,8 +133,7 @@ export async function preview(page, change) {
       </div>
       <div class="decision">
         <label>Why? <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
-        ${deadline.view()}
-        ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+        ${deadline.view()} ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
         ${hasViolations() && mayIgnoreRules ? ignoreBox() : nothing}
         <footer>

@@ -1,0 +1,51 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.CommitOptions;
+import io.revtree.examples.access.Device;
+import io.revtree.status.DeadlineStatus;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Confirmed commits on the page: the choice in the dialog, and the banner. */
+class PageDeadlinesIT {
+
+    @Test
+    void theBannerDecidesEachOfSeveralCommitsAndCountsOnWithoutTheServer() throws IOException {
+        try (ServedNetwork network = new ServedNetwork();
+                Browser browser = Browser.open(network.server)) {
+            browser.resize(1100, 560);
+            browser.go("/tree/devices/olt-01");
+            browser.find("main a, main button", "Edit").click();
+            browser.fill("vlan", "12");
+            browser.preview();
+            browser.find("dialog option[value='10m']").click();
+            browser.commit();
+            browser.find(".deadline", "unless confirmed");
+            assertThat(network.root.confirmations().status(null).left()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(10));
+            PagePicturesIT.take(browser, "deadline.png");
+
+            CommitOptions ben = CommitOptions.standard().author("ben").confirmWithin(Duration.ofHours(2));
+            network.root.with(ben.message("<i>Retire</i>")).remove("/devices/olt-02");
+            browser.find(".deadline", "<i>Retire</i>");
+            browser.find("button[aria-label^='Take back: Set vlan']").click();
+            browser.find(".deadline.taken-back", "rolled back by anna");
+            assertThat(network.root.refresh().get("/devices/olt-01", Device.class).getVlan()).isEqualTo(7);
+            assertThat(network.root.confirmations().unconfirmed()).map(DeadlineStatus::author).containsExactly("ben");
+            assertThat(browser.violations()).isEmpty();
+            assertThat(browser.violationsInTheDark()).isEmpty();
+
+            browser.find(".deadline button", "Confirm").click();
+            browser.find(".deadline.confirmed", "Confirmed by anna");
+
+            network.root.with(ben).remove("/devices/olt-01");
+            browser.find("[role=timer]");
+            network.server.close();
+            browser.find(".deadlines .warning", "The time runs on");
+            String before = browser.find("[role=timer]").getText();
+            browser.awaitOtherText("[role=timer]", before);
+        }
+    }
+}
