@@ -90,6 +90,20 @@ interface Door {
 
     void deleteRef(Ref kind, String name);
 
+    /** Returns the ids of the commits that wait for a confirmation. */
+    List<String> unconfirmed();
+
+    /** Returns the state of a commit with a deadline. */
+    JsonObject deadline(String revision);
+
+    /** Confirms a commit; with null, the caller's only waiting one. */
+    void confirm(@Nullable String revision);
+
+    void extend(String revision, int seconds);
+
+    /** Takes a commit back; with null, the caller's only waiting one. */
+    void rollback(@Nullable String revision);
+
     /** Returns the status of a reconciler. Members that are zero may be absent. */
     JsonObject status(String reconciler);
 

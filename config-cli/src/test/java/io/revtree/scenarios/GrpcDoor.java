@@ -211,6 +211,31 @@ final class GrpcDoor implements Door {
     }
 
     @Override
+    public List<String> unconfirmed() {
+        return list(call("ListUnconfirmed", Map.of(), "main"), "commits").map(status -> text(status, "commit")).toList();
+    }
+
+    @Override
+    public JsonObject deadline(String revision) {
+        return call("GetDeadline", Map.of("rev", revision), "main");
+    }
+
+    @Override
+    public void confirm(@Nullable String revision) {
+        call("Confirm", Map.of("rev", Objects.toString(revision, "")), "main");
+    }
+
+    @Override
+    public void extend(String revision, int seconds) {
+        call("Extend", Map.of("rev", revision, "by", seconds + "s"), "main");
+    }
+
+    @Override
+    public void rollback(@Nullable String revision) {
+        call("Rollback", Map.of("rev", Objects.toString(revision, "")), "main");
+    }
+
+    @Override
     public JsonObject status(String reconciler) {
         return call("GetReconciler", Map.of("name", reconciler), "main");
     }

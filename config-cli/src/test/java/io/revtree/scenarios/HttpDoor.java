@@ -155,6 +155,31 @@ record HttpDoor(URI server, String token) implements Door {
     }
 
     @Override
+    public List<String> unconfirmed() {
+        return list(read("/v1/unconfirmed"), "items").map(status -> text(status, "commit")).toList();
+    }
+
+    @Override
+    public JsonObject deadline(String revision) {
+        return read("/v1/deadline" + query(and("rev", revision)));
+    }
+
+    @Override
+    public void confirm(@Nullable String revision) {
+        json(send("POST", "/v1/confirm" + (revision == null ? "" : query(and("rev", revision)))));
+    }
+
+    @Override
+    public void extend(String revision, int seconds) {
+        json(send("POST", "/v1/extend" + query(and("rev", revision) + and("by", seconds + "s"))));
+    }
+
+    @Override
+    public void rollback(@Nullable String revision) {
+        json(send("POST", "/v1/rollback" + (revision == null ? "" : query(and("rev", revision)))));
+    }
+
+    @Override
     public JsonObject status(String reconciler) {
         return read("/v1/reconcilers/" + reconciler);
     }

@@ -113,6 +113,9 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
         if (write.isDryRun()) {
             words.add("--dry-run");
         }
+        if (kind == Kind.STORE_SHELL && words.stream().anyMatch(word -> word.startsWith("--confirm-within"))) {
+            words.add("--detach");
+        }
         Result located = shell.runWith(write.value().toString(), words.toArray(String[]::new));
         // Only the shell knows the text of a value; ViolationsTest has its lines.
         String out = located.out().replaceAll("(?m)^! stdin:\\d+:\\d+: ", "! ");
@@ -171,6 +174,31 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     private static String command(Ref kind) {
         return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public List<String> unconfirmed() {
+        return statusLines("unconfirmed", "--json").stream().map(status -> Answers.text(status, "commit")).toList();
+    }
+
+    @Override
+    public JsonObject deadline(String revision) {
+        return statusLines("unconfirmed", revision, "--json").get(0);
+    }
+
+    @Override
+    public void confirm(@Nullable String revision) {
+        succeeded(revision == null ? shell.run("confirm") : shell.run("confirm", revision));
+    }
+
+    @Override
+    public void extend(String revision, int seconds) {
+        succeeded(shell.run("confirm", revision, "--extend", seconds + "s"));
+    }
+
+    @Override
+    public void rollback(@Nullable String revision) {
+        succeeded(revision == null ? shell.run("rollback") : shell.run("rollback", revision));
     }
 
     @Override

@@ -189,6 +189,16 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /** Starts the server, and waits until others see that it keeps deadlines. */
+    void awaitKeeper() {
+        ConfigRoot root = served().root();
+        long began = System.nanoTime();
+        while (root.confirmations().keeper() == null) {
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofMinutes(2));
+            LockSupport.parkNanos(2_000_000);
+        }
+    }
+
     /** Opens the tree as a program does. */
     ConfigRoot open() {
         return ConfigRoot.load(store);

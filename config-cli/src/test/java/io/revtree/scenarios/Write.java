@@ -109,6 +109,15 @@ record Write(
         return with("keep_violations", "true");
     }
 
+    /** Returns this write with a deadline, in seconds, which all doors spell alike. */
+    Write confirmWithin(int seconds) {
+        return with("confirm_within", seconds + "s");
+    }
+
+    Write confirmWhenApplied(String reconciler) {
+        return with("confirm_when_applied", reconciler);
+    }
+
     Write dryRun() {
         return new Write(verb, path, revision, value, options, true);
     }
