@@ -70,7 +70,8 @@ class ConfirmScenarioTest extends Scenarios {
         assertRefused(Fault.NOT_FOUND, SCALE_UP.confirmWhenApplied("push"), "push");
         stage.reconcile("push", "/services/*", "");
 
-        assertThat(member(commit(SCALE_UP.confirmWhenApplied("push")), "reconciler")).isEqualTo("push");
+        assertThat(member(commit(SCALE_UP.confirmWhenApplied("push")), "reconciler"))
+                .isEqualTo("push");
     }
 
     @Scenario(notAt = STORE_SHELL, because = "whoever opens the store has no role")

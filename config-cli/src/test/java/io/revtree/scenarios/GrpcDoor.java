@@ -212,7 +212,9 @@ final class GrpcDoor implements Door {
 
     @Override
     public List<String> unconfirmed() {
-        return list(call("ListUnconfirmed", Map.of(), "main"), "commits").map(status -> text(status, "commit")).toList();
+        return list(call("ListUnconfirmed", Map.of(), "main"), "commits")
+                .map(status -> text(status, "commit"))
+                .toList();
     }
 
     @Override

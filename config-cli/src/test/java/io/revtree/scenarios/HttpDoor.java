@@ -156,7 +156,9 @@ record HttpDoor(URI server, String token) implements Door {
 
     @Override
     public List<String> unconfirmed() {
-        return list(read("/v1/unconfirmed"), "items").map(status -> text(status, "commit")).toList();
+        return list(read("/v1/unconfirmed"), "items")
+                .map(status -> text(status, "commit"))
+                .toList();
     }
 
     @Override

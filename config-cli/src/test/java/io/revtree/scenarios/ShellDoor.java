@@ -178,7 +178,9 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     @Override
     public List<String> unconfirmed() {
-        return statusLines("unconfirmed", "--json").stream().map(status -> Answers.text(status, "commit")).toList();
+        return statusLines("unconfirmed", "--json").stream()
+                .map(status -> Answers.text(status, "commit"))
+                .toList();
     }
 
     @Override

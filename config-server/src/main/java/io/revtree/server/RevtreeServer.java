@@ -179,6 +179,7 @@ public final class RevtreeServer implements AutoCloseable {
         private boolean isStrict;
         private String pathPrefix = "";
         private boolean hasLogin = true;
+        private boolean keepsDeadlines = true;
         private int port;
         private int bodyBytesMax = 16 << 20;
         private long heapBytes = Runtime.getRuntime().maxMemory();
@@ -406,6 +407,18 @@ public final class RevtreeServer implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sets whether the server {@link ConfigRoot#keepDeadlines keeps the deadlines} of commits that other processes have made. A
+         * server that cannot write to its store must not. Its root keeps those of its own commits in any case.
+         *
+         * @param keeps true by default
+         * @return this builder
+         */
+        public Builder keepDeadlines(boolean keeps) {
+            keepsDeadlines = keeps;
+            return this;
+        }
+
         /** Sets how long a stopping server leaves unused connections open, for tests that start many servers. */
         Builder stopIdleMillis(long millis) {
             stopIdleMillis = millis;
@@ -494,6 +507,9 @@ public final class RevtreeServer implements AutoCloseable {
                 metrics.countWatches(watches::count);
             }
             List<AutoCloseable> toClose = new ArrayList<>(List.of(watches, grpc::endHealthWatches, storeResource));
+            if (keepsDeadlines) {
+                toClose.add(root.keepDeadlines());
+            }
             if (retention != null) {
                 toClose.add(pruning(retention));
             }

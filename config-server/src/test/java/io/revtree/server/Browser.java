@@ -88,7 +88,8 @@ final class Browser implements AutoCloseable {
 
     /** Waits until the element of a CSS selector no longer shows a text. */
     void awaitOtherText(String selector, String text) {
-        boolean unused = await(selector + " without " + text, () -> !find(selector).getText().equals(text));
+        boolean unused = await(
+                selector + " without " + text, () -> !find(selector).getText().equals(text));
     }
 
     /** Waits until no element has a CSS selector. */

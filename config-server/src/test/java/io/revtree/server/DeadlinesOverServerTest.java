@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
-import io.revtree.ConfigRoot;
 import io.revtree.CommitOptions;
+import io.revtree.ConfigRoot;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.DeadlineInfo;
@@ -44,13 +44,18 @@ class DeadlinesOverServerTest {
         JsonObject made = setVlan(12, "?confirm_within=10m&message=try");
 
         JsonObject deadline = made.getAsJsonObject("deadline");
-        assertThat(deadline.keySet()).containsExactly("commit", "branch", "author", "subject", "state", "deadline", "left", "overdue");
+        assertThat(deadline.keySet())
+                .containsExactly("commit", "branch", "author", "subject", "state", "deadline", "left", "overdue");
         assertThat(deadline.get("commit")).isEqualTo(made.get("id"));
         assertThat(deadline.get("left").getAsDouble()).isBetween(1.0, 600.0);
         assertThat(json(post("/v1/extend?by=5h")).get("left").getAsDouble()).isGreaterThan(601);
         assertThat(json(post("/v1/confirm")).get("reason").getAsString()).isEqualTo("confirmed by anna");
-        assertThat(setVlan(12, "?confirm_within=10m").keySet()).contains("outcome").doesNotContain("deadline");
-        assertThat(setVlan(13, "?confirm_within=10m&dry_run").keySet()).contains("outcome").doesNotContain("deadline");
+        assertThat(setVlan(12, "?confirm_within=10m").keySet())
+                .contains("outcome")
+                .doesNotContain("deadline");
+        assertThat(setVlan(13, "?confirm_within=10m&dry_run").keySet())
+                .contains("outcome")
+                .doesNotContain("deadline");
         assertThat(setVlan(14, "").keySet()).contains("id").doesNotContain("deadline");
     }
 
@@ -60,17 +65,28 @@ class DeadlinesOverServerTest {
         setVlan(12, "?branch=lab");
         setVlan(12, "?message=the+same");
 
-        assertThat(json(post("/v1/merge?rev=lab&confirm_within=10m")).keySet()).contains("id").doesNotContain("deadline");
+        assertThat(json(post("/v1/merge?rev=lab&confirm_within=10m")).keySet())
+                .contains("id")
+                .doesNotContain("deadline");
     }
 
     @Test
     void aMalformedDeadlineCommitsAndDecidesNothing() {
         String waiting = setVlan(12, "?confirm_within=1h").get("id").getAsString();
 
-        for (String query : List.of("within=", "within=10", "within=0s", "within=25h", "within=" + Long.MAX_VALUE + "d", "when_applied=push")) {
-            assertThat(setVlan(13, "?confirm_" + query).get("status").getAsInt()).as(query).isEqualTo(400);
+        for (String query : List.of(
+                "within=",
+                "within=10",
+                "within=0s",
+                "within=25h",
+                "within=" + Long.MAX_VALUE + "d",
+                "when_applied=push")) {
+            assertThat(setVlan(13, "?confirm_" + query).get("status").getAsInt())
+                    .as(query)
+                    .isEqualTo(400);
         }
-        for (String target : List.of("extend", "extend?by=-5m", "confirm?rev=", "rollback?dry_run", "confirm?id=" + waiting)) {
+        for (String target :
+                List.of("extend", "extend?by=-5m", "confirm?rev=", "rollback?dry_run", "confirm?id=" + waiting)) {
             assertThat(post("/v1/" + target).statusCode()).as(target).isEqualTo(400);
         }
 
@@ -81,7 +97,8 @@ class DeadlinesOverServerTest {
     @Test
     void theServerKeepsTheDeadlineOfAProcessThatHasEnded() {
         try (ConfigRoot other = ConfigRoot.load(network.store)) {
-            other.with(CommitOptions.standard().confirmWithin(Duration.ofSeconds(1))).remove("/devices/olt-01");
+            other.with(CommitOptions.standard().confirmWithin(Duration.ofSeconds(1)))
+                    .remove("/devices/olt-01");
         }
 
         long began = System.nanoTime();
@@ -96,7 +113,8 @@ class DeadlinesOverServerTest {
     @Test
     void everyCallThatCommitsTakesADeadline() {
         assertThat(TreeProtos.getDescriptor().findServiceByName("Tree").getMethods())
-                .filteredOn(method -> method.getOutputType().equals(CommitResult.getDescriptor()) && !method.getName().equals("Show"))
+                .filteredOn(method -> method.getOutputType().equals(CommitResult.getDescriptor())
+                        && !method.getName().equals("Show"))
                 .isNotEmpty()
                 .allSatisfy(method -> assertThat(method.getInputType().getFields())
                         .map(field -> field.getName())
@@ -109,16 +127,19 @@ class DeadlinesOverServerTest {
         UndoRequest.Builder undo = UndoRequest.newBuilder().setPath("/");
         try (GrpcClient client = GrpcClient.of(network.server.uri())) {
             undo.getConfirmWithinBuilder().setSeconds(0);
-            assertThatThrownBy(() -> client.call("Undo", undo.build(), CommitResult.getDefaultInstance())).hasMessageContainingAll("INVALID_ARGUMENT", "at least 1s");
+            assertThatThrownBy(() -> client.call("Undo", undo.build(), CommitResult.getDefaultInstance()))
+                    .hasMessageContainingAll("INVALID_ARGUMENT", "at least 1s");
 
             undo.getConfirmWithinBuilder().setSeconds(600);
             CommitResult result = client.call("Undo", undo.build(), CommitResult.getDefaultInstance());
 
-            assertThat(result.getDeadline().getCommit()).isEqualTo(result.getCommit().getId());
+            assertThat(result.getDeadline().getCommit())
+                    .isEqualTo(result.getCommit().getId());
             assertThat(result.getDeadline().getLeft().getSeconds()).isBetween(1L, 600L);
             ExtendRequest.Builder extend = ExtendRequest.newBuilder();
             extend.getByBuilder().setSeconds(Long.MAX_VALUE).setNanos(Integer.MAX_VALUE);
-            assertThatThrownBy(() -> client.call("Extend", extend.build(), DeadlineInfo.getDefaultInstance())).hasMessageContaining("INVALID_ARGUMENT");
+            assertThatThrownBy(() -> client.call("Extend", extend.build(), DeadlineInfo.getDefaultInstance()))
+                    .hasMessageContaining("INVALID_ARGUMENT");
         }
     }
 }

@@ -242,7 +242,9 @@ class OpenApiTest {
 
     @Test
     void everyOperationThatCommitsTakesADeadline() {
-        assertThat(operations().filter(operation -> operation.description.toString().matches(".*responses/(Outcome|Created).*")))
+        assertThat(operations()
+                        .filter(operation ->
+                                operation.description.toString().matches(".*responses/(Outcome|Created).*")))
                 .isNotEmpty()
                 .allSatisfy(operation -> assertThat(operation.parameters("query"))
                         .map(parameter -> parameter.get("name").getAsString())

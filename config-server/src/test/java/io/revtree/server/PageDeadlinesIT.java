@@ -24,7 +24,8 @@ class PageDeadlinesIT {
             browser.find("dialog option[value='10m']").click();
             browser.commit();
             browser.find(".deadline", "unless confirmed");
-            assertThat(network.root.confirmations().status(null).left()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(10));
+            assertThat(network.root.confirmations().status(null).left())
+                    .isBetween(Duration.ofMinutes(5), Duration.ofMinutes(10));
             PagePicturesIT.take(browser, "deadline.png");
 
             CommitOptions ben = CommitOptions.standard().author("ben").confirmWithin(Duration.ofHours(2));
@@ -32,8 +33,14 @@ class PageDeadlinesIT {
             browser.find(".deadline", "<i>Retire</i>");
             browser.find("button[aria-label^='Take back: Set vlan']").click();
             browser.find(".deadline.taken-back", "rolled back by anna");
-            assertThat(network.root.refresh().get("/devices/olt-01", Device.class).getVlan()).isEqualTo(7);
-            assertThat(network.root.confirmations().unconfirmed()).map(DeadlineStatus::author).containsExactly("ben");
+            assertThat(network.root
+                            .refresh()
+                            .get("/devices/olt-01", Device.class)
+                            .getVlan())
+                    .isEqualTo(7);
+            assertThat(network.root.confirmations().unconfirmed())
+                    .map(DeadlineStatus::author)
+                    .containsExactly("ben");
             assertThat(browser.violations()).isEmpty();
             assertThat(browser.violationsInTheDark()).isEmpty();
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 class ServerStopTest {
 
     private final FaultyStore store = FaultyStore.over(ServedNetwork.memory(), 1);
-    private final ServedNetwork network =
-            new ServedNetwork(store, builder -> builder.withoutLogin("anna").stopIdleMillis(1_000));
+    private final ServedNetwork network = new ServedNetwork(
+            store, builder -> builder.withoutLogin("anna").keepDeadlines(false).stopIdleMillis(1_000));
 
     @AfterEach
     void close() {

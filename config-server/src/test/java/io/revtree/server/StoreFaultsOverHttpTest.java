@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.ConfigRoot;
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
+import io.revtree.store.tck.ForwardingStore;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +31,10 @@ class StoreFaultsOverHttpTest {
     private static final String DEVICE = "/v1/tree/devices/olt-01";
 
     private final FaultyStore store = FaultyStore.over(ServedNetwork.memory(), 1);
-    private final ServedNetwork network = new ServedNetwork(store, builder -> builder.withoutLogin("anna"));
+
+    /** The server keeps no deadlines, since its polls would take the faults that are meant for requests. */
+    private final ServedNetwork network =
+            new ServedNetwork(store, builder -> builder.withoutLogin("anna").keepDeadlines(false));
 
     @AfterEach
     void close() {
@@ -78,6 +87,33 @@ class StoreFaultsOverHttpTest {
         Commit commit = network.root.refresh().commit();
         assertThat(json(answer).get("id").getAsString()).isEqualTo(commit.id().toString());
         assertThat(commit.parents()).extracting(CommitId::toString).containsExactly(before);
+    }
+
+    @Test
+    void aCommitWhoseDeadlineCannotBeReadIsAnsweredAsWaiting() {
+        KvStore cutOff = new ForwardingStore(store) {
+            @Override
+            public boolean publish(
+                    Map<BlobId, byte[]> blobs, String ref, byte @Nullable [] expected, byte @Nullable [] next) {
+                boolean hasMoved = super.publish(blobs, ref, expected, next);
+                if (ref.equals("heads/main")) {
+                    store.downFrom(1);
+                }
+                return hasMoved;
+            }
+
+            @Override
+            public void close() {}
+        };
+        try (ServedNetwork other =
+                new ServedNetwork(cutOff, ConfigRoot::load, builder -> builder.withoutLogin("anna"))) {
+            HttpResponse<String> answer = other.patch(DEVICE + "?confirm_within=10m", "{\"vlan\": 9}");
+
+            store.heal();
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            assertThat(json(answer).getAsJsonObject("deadline").get("left").getAsDouble())
+                    .isEqualTo(600);
+        }
     }
 
     @Test

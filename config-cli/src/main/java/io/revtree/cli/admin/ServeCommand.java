@@ -22,6 +22,7 @@ import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
 import io.revtree.service.request.TimeText;
+import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,6 +157,7 @@ public final class ServeCommand extends StoreCommand {
                     .forEach(metrics -> metrics.bindTo(registry));
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())
                     .store(tree.store())
+                    .keepDeadlines(!StoreUrl.parse(url).flag("readonly", false))
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));
             if (age != null) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * caller, whose role is that of the token of the same name. Thread-safe.
  *
  * @param tokens the login by tokens
- * @param byName returns the caller of the token with a name
+ * @param byName returns the caller of the token with a name; null if there is none
  */
 public record CertificateLogin(Login tokens, Function<String, @Nullable Caller> byName) implements Login {
 
