@@ -60,13 +60,13 @@ class DeadlinesOverServerTest {
     }
 
     @Test
-    void aMergeThatChangesNothingMakesACommitThatDoesNotWait() {
+    void aMergeThatChangesNothingDoesNotWait() {
         network.root.branch("lab", "main");
         setVlan(12, "?branch=lab");
         setVlan(12, "?message=the+same");
 
         assertThat(json(post("/v1/merge?rev=lab&confirm_within=10m")).keySet())
-                .contains("id")
+                .contains("outcome")
                 .doesNotContain("deadline");
     }
 

@@ -24,7 +24,7 @@ class PageDeadlinesIT {
             browser.find("dialog option[value='10m']").click();
             browser.commit();
             browser.find(".deadline", "unless confirmed");
-            assertThat(network.root.confirmations().status(null).left())
+            assertThat(network.root.confirmations("anna").status(null).left())
                     .isBetween(Duration.ofMinutes(5), Duration.ofMinutes(10));
             PagePicturesIT.take(browser, "deadline.png");
 

@@ -118,7 +118,10 @@ class ServerStopTest {
         CountDownLatch answer = new CountDownLatch(1);
         FaultyStore hanging = FaultyStore.over(ServedNetwork.memory(), 1);
         try (ServedNetwork impatient = new ServedNetwork(
-                        hanging, builder -> builder.withoutLogin("anna").stopMillis(1));
+                        hanging,
+                        builder -> builder.withoutLogin("anna")
+                                .keepDeadlines(false)
+                                .stopMillis(1));
                 RawConnection slow = new RawConnection(impatient.server.uri())) {
             hanging.before(Call.READ_REF, 1, () -> {
                 begun.countDown();

@@ -13,8 +13,6 @@ import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
-import io.revtree.DeadlineException;
-import io.revtree.FaultKind;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
@@ -182,9 +180,6 @@ final class BranchHead extends SnapshotState implements TreeHead {
         try {
             return root.confirmations().status(commit.id().toString());
         } catch (ConfigException | StoreException e) {
-            if (e instanceof DeadlineException && FaultKind.of(e) == FaultKind.NOT_FOUND) {
-                return null; // a merge that changes nothing
-            }
             LOG.warn("commit {} has landed, but its deadline cannot be read: {}", commit.id(), e.getMessage());
             return new DeadlineStatus(
                     commit.id(),
