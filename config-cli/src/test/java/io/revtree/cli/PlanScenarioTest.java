@@ -52,16 +52,20 @@ class PlanScenarioTest {
         revtree.file("config/devices/" + id + ".yaml", "id: " + id + "\n" + fields + "\n");
     }
 
-    /** Runs a command whose files are in the folder of the test, and leaves that folder out of its output. */
     private Result run(String command) {
-        Result result = revtree.run(Stream.of(command.split(" "))
+        return run(command.split(" "));
+    }
+
+    /** Runs a command whose files are in the folder of the test, and leaves that folder out of its output. */
+    private Result run(String[] words) {
+        Result result = revtree.run(Stream.of(words)
                 .map(word -> word.equals("config") || word.endsWith(".plan")
                         ? folder.resolve(word).toString()
                         : word)
                 .toArray(String[]::new));
         String prefix = folder + folder.getFileSystem().getSeparator();
         return new Result(
-                command,
+                result.command(),
                 result.code(),
                 result.out().replace(prefix, ""),
                 result.err().replace(prefix, ""));
@@ -302,6 +306,25 @@ class PlanScenarioTest {
         assertThat(folder.resolve("change.plan")).content().doesNotContain("correct-horse");
         run("apply change.plan").commit();
         assertThat(run("get /devices/a --reveal --key-file " + key).out()).contains("correct-horse");
+    }
+
+    @Test
+    void theManualShowsWhatTheCommandsDo() throws IOException {
+        begin("store");
+        device("a", "vlan: 2");
+        run("set /devices/b vlan=99").commit();
+        Files.delete(folder.resolve("config/devices/c.yaml"));
+        String page = Files.readString(Path.of("../docs/files.md"));
+
+        List<Result> results = page.substring(page.indexOf("## Plans"), page.indexOf("### Saved plans"))
+                .lines()
+                .filter(line -> line.matches("\\./revtree (plan|apply) .*"))
+                .map(line -> run(ShownCommand.arguments(line)))
+                .toList();
+
+        assertThat(results).extracting(Result::code).containsExactly(0, 4, 0, 0);
+        assertThat(page).contains("```\n" + results.get(0).out() + "```");
+        run("ls /devices").prints("a", "b");
     }
 
     @Test

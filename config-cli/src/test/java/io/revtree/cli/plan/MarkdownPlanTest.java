@@ -3,9 +3,12 @@ package io.revtree.cli.plan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonPrimitive;
 import io.revtree.ChangeId;
+import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.terminal.Output;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +21,7 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,7 +50,7 @@ class MarkdownPlanTest {
     }
 
     /** Returns all nodes of a text, in their order. */
-    static List<Node> nodes(String markdown) {
+    private static List<Node> nodes(String markdown) {
         List<Node> all = new ArrayList<>();
         collect(PARSER.parse(markdown), all);
         return all;
@@ -60,7 +64,7 @@ class MarkdownPlanTest {
     }
 
     /** Returns the kinds of all nodes, and the texts outside of code. */
-    static List<String> outline(String markdown) {
+    private static List<String> outline(String markdown) {
         return nodes(markdown).stream()
                 .map(node -> node instanceof Text text
                         ? text.getLiteral()
@@ -102,6 +106,34 @@ class MarkdownPlanTest {
         assertThat(blocks(markdown)).containsExactly("+ " + visible + "\n~ " + visible + "\n");
         assertThat(nodes(markdown).stream().filter(Code.class::isInstance).map(node -> ((Code) node).getLiteral()))
                 .startsWith(visible, visible);
+    }
+
+    @Test
+    void oddKeysAndValuesOfARealPlanStayInCode(@TempDir Path folder) {
+        String odd = new JsonPrimitive(String.join("", oddTexts())).toString();
+        List<List<String>> outlines = new ArrayList<>();
+        for (String text : List.of(odd, "\"plain\"")) {
+            CommandLineRun revtree = new CommandLineRun(folder.resolve("tree" + outlines.size())).init();
+            String content = "{\"devices\": [{\"id\": %s, \"vendor\": \"%s\", \"labels\": {%s: %s}}]}";
+            Path config = revtree.file("config/revtree.yaml", "name: config\npatterns: ['/']\n")
+                    .resolveSibling(".");
+            revtree.file("config/root.json", content.formatted(text, "base", text, "\"base\""));
+            revtree.run("apply", config.toString()).commit();
+            revtree.runWith(content.formatted(text, "hotfix", text, text), "import", "-")
+                    .commit();
+            revtree.file("config/root.json", content.formatted(text, "file", text, "\"file\""));
+
+            String conflicts = revtree.run("plan", config.toString(), "--format", "markdown")
+                    .out();
+            String changes = revtree.run("plan", config.toString(), "--format", "markdown", "--exact")
+                    .out();
+
+            assertThat(String.join("", blocks(conflicts))).contains("root.json:1:", "ours \"hotfix\"");
+            assertThat(String.join("", blocks(changes))).contains(text.equals(odd) ? "@team #123" : "plain");
+            assertThat((conflicts + changes).replace("\n", "")).doesNotContainPattern("\\p{C}");
+            outlines.add(outline(conflicts + "\n" + changes));
+        }
+        assertThat(outlines.get(0)).isEqualTo(outlines.get(1));
     }
 
     @Test
