@@ -101,6 +101,21 @@ class TakingBackTest extends WaitingCommits {
         assertThat(other.get("/adapters/4")).isEqualTo(Sample.adapter("4"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"01", "10"})
+    void aNodeThatStaysForSomebodyElseLosesTheValuesOfOtherCommitsThatAreTakenBack(String order) {
+        Adapter added = Adapter.newBuilder().setId("new").setVendor("added").build();
+        List<String> ids = List.of(
+                waiting(edit -> edit.add("/adapters", added)), waiting(edit -> set(edit, "new", "vendor", "risky")));
+        other.refresh();
+        set(other, "new", "version", "bob's");
+
+        order.chars().forEach(each -> bob().rollback(ids.get(each - '0')));
+
+        assertThat(other.get("/adapters/new"))
+                .isEqualTo(added.toBuilder().setVersion("bob's").build());
+    }
+
     @Test
     void aLongHistoryIsKeptFromPrunesAndReplayed() {
         String id = waiting(edit -> {

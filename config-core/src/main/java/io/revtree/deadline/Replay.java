@@ -8,6 +8,7 @@ import io.revtree.secrets.SecretMerge;
 import io.revtree.tree.NodeChange;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeDiff;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -19,9 +20,15 @@ import java.util.function.Function;
  * that do not touch the difference need not be shown to it. Immutable.
  */
 final class Replay {
+    /** The trees around a commit that counts as not made. */
+    private record Omission(Tree before, Tree after) {}
+
     private final SecretMerge merger;
     private final Tree real;
     private final Tree imagined;
+
+    /** The commits that count as not made, the newest first, without those that took them back. */
+    private final List<Omission> omissions;
 
     /** The nodes in which the two trees differ, and the paths above them. A container without keys counts as one node. */
     private final Set<ConfigPath> places = new HashSet<>();
@@ -29,7 +36,12 @@ final class Replay {
     private final Set<ConfigPath> above = new HashSet<>();
 
     Replay(SecretMerge merger, Tree real, Tree imagined) {
+        this(merger, real, imagined, List.of());
+    }
+
+    private Replay(SecretMerge merger, Tree real, Tree imagined, List<Omission> omissions) {
         this.merger = merger;
+        this.omissions = omissions;
         this.real = real;
         this.imagined = imagined;
         TreeDiff.between(real, imagined, (NodeChange change) -> {
@@ -61,13 +73,46 @@ final class Replay {
     }
 
     /** Returns this replay after a commit that counts as not made. */
-    Replay skipping(Tree before, Tree after) {
-        return new Replay(merger, after, at(before));
+    Replay skipping(Tree before, Tree after, boolean takesBack) {
+        List<Omission> more = new ArrayList<>(omissions);
+        if (!takesBack) {
+            more.add(0, new Omission(before, after));
+        }
+        return new Replay(merger, after, at(before), more);
     }
 
     /** Returns this replay after a commit that was made. In a conflict, ours is the side of that commit. */
     Replay following(Tree before, Tree after, Function<Conflict, MergeChoice> decide) {
-        return new Replay(merger, after, carried(before, at(before), after, decide));
+        return new Replay(merger, after, followed(before, at(before), after, decide), omissions);
+    }
+
+    /**
+     * Returns an imagined tree with the change of a commit. If that commit edits a node whose addition counts as not made, the node
+     * stays. It is put in as it was added, because the real one may have values of other commits that count as not made.
+     */
+    private Tree followed(Tree before, Tree start, Tree after, Function<Conflict, MergeChoice> decide) {
+        List<ConfigPath> edited = new ArrayList<>();
+        Tree next = carried(before, start, after, conflict -> {
+            MergeChoice choice = decide.apply(conflict);
+            if (choice == MergeChoice.OURS && conflict.field().isEmpty() && conflict.theirs() == null) {
+                edited.add(ConfigPath.parse(conflict.path()));
+            }
+            return choice;
+        });
+        Tree completed = start;
+        for (ConfigPath path : edited) {
+            completed = withAdded(completed, path);
+        }
+        return completed == start ? next : followed(before, completed.seal(), after, conflict -> MergeChoice.OURS);
+    }
+
+    /** Returns a tree with a node as the newest omitted commit added it; the same tree if none did. */
+    private Tree withAdded(Tree tree, ConfigPath path) {
+        return omissions.stream()
+                .filter(each -> !tree.isInList(path) && each.after.exists(path) && !each.before.exists(path))
+                .findFirst()
+                .map(addition -> tree.restore(path, addition.after))
+                .orElse(tree);
     }
 
     /** Returns a tree with the change from one tree to another. */

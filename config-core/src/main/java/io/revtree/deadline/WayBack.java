@@ -197,6 +197,7 @@ final class WayBack {
         Tree before = tree(parent);
         Tree after = tree(commit);
         MergeChoice winner = commit.isSchemaUpgrade() ? MergeChoice.THEIRS : MergeChoice.OURS;
+        boolean takesBack = commit.takesBack() > 0;
         if (isSkipped) {
             skipped.add(commit.sequence());
         }
@@ -204,11 +205,13 @@ final class WayBack {
             own = new Replay(merger, after, before);
         }
         if (with != null) {
-            with = isSkipped ? with.skipping(before, after) : with.following(before, after, conflict -> winner);
+            with = isSkipped
+                    ? with.skipping(before, after, takesBack)
+                    : with.following(before, after, conflict -> winner);
         }
         Replay replay = Objects.requireNonNull(without);
         without = isSkipped || isTarget
-                ? replay.skipping(before, after)
+                ? replay.skipping(before, after, takesBack)
                 : replay.following(
                         before, after, conflict -> winner == MergeChoice.OURS ? stay(conflict, commit) : winner);
     }
