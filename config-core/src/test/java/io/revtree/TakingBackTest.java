@@ -56,7 +56,8 @@ class TakingBackTest extends WaitingCommits {
         List<String> ids = List.of(waitingVersion("0"), waitingVersion("1"), waitingVersion("2"));
         List<String> standing = new ArrayList<>(List.of("start", "0", "1", "2"));
 
-        for (char each : order.toCharArray()) {
+        for (int i = 0; i < order.length(); i++) {
+            char each = order.charAt(i);
             bob().rollback(ids.get(each - '0'));
             other.prune(NEWEST);
             other.collectGarbage();
@@ -118,7 +119,7 @@ class TakingBackTest extends WaitingCommits {
 
     @Test
     void aLongHistoryIsKeptFromPrunesAndReplayed() {
-        String id = waiting(edit -> {
+        waiting(edit -> {
             Sample.set(edit, "0", "anna's");
             Sample.set(edit, "1", "anna's");
         });
