@@ -134,7 +134,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * Copies a tree with all its history, branches and tags to an empty store. All ids and the format version stay the same, and each object
      * is read back from the target. The source may be in use; the copy has its state at the beginning. Nobody else may
      * write to the target meanwhile. If the copy is interrupted, the next one between the same stores continues it;
-     * until it is complete, the target holds no tree.
+     * until it is complete, the target holds no tree. Deadlines are not copied, so a commit that waits for its confirmation stays in the copy.
      *
      * @param from the store to read
      * @param to the store to write, which must be empty

@@ -10,7 +10,7 @@ import java.util.List;
  *     full number
  * @param repaired objects and refs that were taken from the other store; 0 without one
  * @param takenRefs names of the refs among them, at most {@value #FAULTS_MAX}. Such a branch is where the other store
- *     has it, which may be an older commit
+ *     has it, which may be an older commit. A ref of deadlines is deleted instead
  * @param harmComplete whether each fault has all affected commits; in a store with very many faults, only some are
  *     counted
  * @param harmless one fault for each damaged index. Reads do without such an index and give the same answers, only more

@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and on a copy of the tree as it was before. Exit code, stdout, stderr, written files and resulting refs must be equal, apart
  * from the id of a new commit.
  *
- * <p>A line is the expected exit code and the arguments, or {@code admin} and a command that prepares the store. {@code $DIR} is a
+ * <p>A line is the expected exit code and the arguments, or {@code admin} and a command that prepares the store, or {@code served} and
+ * one that does so through the server. {@code $DIR} is a
  * folder with the {@link #inputs}, and the argument after {@code <} is stdin.
  */
 class ShellParityTest {
@@ -57,7 +58,8 @@ class ShellParityTest {
             "rules",
             "secrets",
             "reconcilers",
-            "folders");
+            "folders",
+            "confirming");
 
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
@@ -138,7 +140,7 @@ class ShellParityTest {
     private String changeId = "";
 
     @ParameterizedTest
-    @ValueSource(strings = {"reading", "merging", "values", "schemas", "pruned"})
+    @ValueSource(strings = {"reading", "merging", "values", "schemas", "pruned", "confirming"})
     void bothShellsRunAScriptAlike(String script) throws IOException {
         run(script);
     }
@@ -262,6 +264,11 @@ class ShellParityTest {
                 stage.administer(arguments(words, inputFolder(words)));
                 continue;
             }
+            if (line.get(0).equals("served")) {
+                Result result = stage.serverShell(caller).run(words.toArray(String[]::new));
+                assertThat(result.code()).as(result.err()).isZero();
+                continue;
+            }
             try (Stage twin = stage.copy(UnaryOperator.identity())) {
                 Effects expected = effects(twin, twin.storeShell(caller), words);
                 Effects actual = effects(stage, stage.serverShell(caller), words);
@@ -304,6 +311,7 @@ class ShellParityTest {
             out = out.replaceAll("(?m)^[0-9a-f]{64}$", "<commit>");
         }
         String err = result.err()
+                .replaceAll("(?<=taken back in |taken back by commit )\\w+", "<new>")
                 .replace(own.toString(), "$DIR")
                 .replaceAll(Pattern.quote(folder.toString()) + "\\S*", "<file>");
         return new Effects(result.code(), out, err, files(own), moved);

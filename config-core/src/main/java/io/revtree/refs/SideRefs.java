@@ -48,6 +48,11 @@ public final class SideRefs {
         return ref.startsWith(HEADS);
     }
 
+    /** Returns whether a ref belongs to the deadlines of commits. They are true for one store only, and never go to another. */
+    public static boolean isOfDeadlines(String ref) {
+        return ref.equals(HeadRef.PREFIX + DEADLINES) || ref.startsWith(TagRef.PREFIX + DEADLINE_TAGS);
+    }
+
     /** Returns whether a ref is that of a users' branch. */
     public static boolean isUsersHead(String ref) {
         return ref.startsWith(HeadRef.PREFIX) && !isSideHead(ref);

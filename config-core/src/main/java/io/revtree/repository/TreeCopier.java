@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  * is set before each batch is written, and the second copy begins by writing that batch again. The refs follow after
  * the last object, with {@code meta} at the very end: until then, the target counts as holding no tree.
  *
- * <p>Side branches are copied too, except for a derived one that cannot be read.
+ * <p>Side branches are copied too, except for a derived one that cannot be read. Deadlines are left out: a restored copy would take
+ * back commits that were confirmed long ago.
  *
  * <p>Commits are copied oldest first, so the walk is only as deep as a tree, and the new objects of many commits are read
  * together. Memory holds the ids of all commits, and is otherwise bounded.
@@ -150,24 +151,24 @@ public final class TreeCopier {
         byte[] shallow = refs.value(HistoryCutsRef.REF);
         Map<String, HeadRef> heads = new TreeMap<>(refs.sideHeads());
         heads.values().removeIf(HeadRef::isPending);
+        heads.keySet().removeIf(SideRefs::isOfDeadlines);
+        List<HeadRef> sideHeads = List.copyOf(heads.values());
         heads.putAll(refs.heads());
+        Map<String, BlobId> tags = refs.tags();
+        tags.keySet().removeIf(SideRefs::isOfDeadlines);
         boolean hasNewerSchema;
         try {
             BlobId object = HistoryCutsRef.object(shallow);
             cuts = new HistoryCutsRef(from, new ObjectReader(from, 0)).of(shallow);
             // These come first, because their states soon become garbage in the source.
-            for (Map.Entry<String, HeadRef> side : refs.sideHeads().entrySet()) {
-                if (!side.getValue().isPending()) {
-                    copy(side.getValue().commit());
-                }
-            }
+            sideHeads.forEach(side -> copy(side.commit()));
             for (String ref : SideRefs.DERIVED) {
                 HeadRef head = copyDerived(ref, refs.value(ref));
                 if (head != null) {
                     heads.put(ref, head);
                 }
             }
-            Set<BlobId> roots = new LinkedHashSet<>(refs.tagged());
+            Set<BlobId> roots = new LinkedHashSet<>(tags.values());
             refs.heads().values().forEach(head -> roots.add(head.commit()));
             if (refs.heads().isEmpty()) {
                 roots.add(source.firstCommit());
@@ -192,7 +193,7 @@ public final class TreeCopier {
         removeSideRefs();
         // There has been no collection in the target yet, so its epochs start from 0.
         heads.forEach((ref, head) -> place(ref, head.inEpoch(0).value()));
-        refs.tags().forEach((ref, commit) -> place(ref, TagRef.valid(commit).value()));
+        tags.forEach((ref, commit) -> place(ref, TagRef.valid(commit).value()));
         if (HistoryCutsRef.object(shallow) != null) {
             place(HistoryCutsRef.REF, HistoryCutsRef.inEpoch(shallow, 0));
         }

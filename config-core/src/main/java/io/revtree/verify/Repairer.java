@@ -186,8 +186,25 @@ final class Repairer {
         }
     }
 
+    /**
+     * Deletes a ref of deadlines that cannot be read, and with their branch also their tags. The other store cannot help: its deadlines
+     * would take back commits that were confirmed since.
+     */
+    void dropDeadlines(String name) {
+        RefWriter refs = new RefWriter(damaged);
+        if (SideRefs.isSideHead(name)) {
+            damaged.listRefs(TagRef.PREFIX + SideRefs.DEADLINE_TAGS).keySet().forEach(refs::delete);
+        }
+        refs.delete(name);
+        count(name);
+    }
+
     void setRef(String name, byte[] value) {
         new RefWriter(damaged).set(name, value);
+        count(name);
+    }
+
+    private void count(String name) {
         repaired++;
         if (takenRefs.size() < Verification.FAULTS_MAX) {
             takenRefs.add(name);

@@ -317,6 +317,10 @@ public final class Verifier {
         try {
             return parser.parse(ref, value);
         } catch (CorruptObjectException e) {
+            if (repairer != null && SideRefs.isOfDeadlines(ref)) {
+                repairer.dropDeadlines(ref);
+                return null;
+            }
             byte[] repaired = repairRef(ref, value);
             if (repaired != null) {
                 return parsed(ref, repaired, parser);

@@ -1,17 +1,21 @@
 package io.revtree.cli.admin;
 
 import io.revtree.Commit;
+import io.revtree.ConfigException;
 import io.revtree.PruneProgress;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.request.TimeText;
+import io.revtree.status.DeadlineStatus;
+import io.revtree.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -103,6 +107,21 @@ public final class PruneCommand extends StoreCommand {
             if (!dryRun && pruned.dropped() > 0) {
                 out.line("readable by their ids until " + pruned.until() + "; gc frees the room after that");
             }
+            out.flush();
+            noteWaiting(tree);
+        }
+    }
+
+    /** Tells which commits keep history, whatever the options say. */
+    private void noteWaiting(OpenTree tree) {
+        try {
+            List<DeadlineStatus> waiting = tree.root().confirmations().unconfirmed();
+            if (!waiting.isEmpty()) {
+                note("the history since the unconfirmed " + DeadlineLines.ids(waiting) + " is kept; "
+                        + nextCommand("unconfirmed") + " has the deadlines");
+            }
+        } catch (ConfigException | StoreException e) {
+            // The prune is done, and must not appear to have failed.
         }
     }
 

@@ -10,6 +10,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
+import io.revtree.refs.SideRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,13 @@ public final class VerifyCommand extends StoreCommand {
         }
         Verification found = good == null ? verify() : repair(good);
         for (String ref : found.takenRefs()) {
-            out.line("the ref " + ref + (dryRun ? " would become" : " became")
-                    + " what the other store holds, which may be older");
+            out.line("the ref " + ref
+                    + (SideRefs.isOfDeadlines(ref)
+                            ? (dryRun ? " would be" : " was")
+                                    + " deleted, since deadlines never come from another store;"
+                                    + " commits that were waiting may stay without a confirmation"
+                            : (dryRun ? " would become" : " became")
+                                    + " what the other store holds, which may be older"));
         }
         for (VerifyFault fault : found.faults()) {
             out.line(fault.toString());

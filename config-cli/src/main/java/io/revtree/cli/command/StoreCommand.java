@@ -40,7 +40,7 @@ public abstract class StoreCommand extends TreeCommand {
     protected final OpenTree open(boolean isDryRun) {
         OpenTree tree = OpenTree.load(
                 isDryRun ? store().urlToRead() : store().urlToWrite(), branch(), "", null, new ConfigObserver() {});
-        noteOverdue(tree.root()::confirmations);
+        noteOverdue(() -> tree.service().confirmations());
         return tree;
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -17,7 +18,12 @@ import org.rocksdb.RocksDBException;
 final class Backup {
 
     private static final long CACHE_BYTES = 1L << 20;
-    private static final String LEASES = "leases/";
+
+    /**
+     * Beginnings of the refs that a backup leaves out. A reconciler without its lease is paused, and so does not send an old state to its
+     * devices. Old deadlines would take back commits that were confirmed since.
+     */
+    private static final List<String> LEFT_OUT = List.of("leases/", "heads/~deadlines", "tags/~deadline/");
 
     private final Database database;
 
@@ -38,14 +44,15 @@ final class Backup {
                 StoreFolder copy = new StoreFolder(temporary.path().resolve("store"));
                 checked(database, handles -> handles.checkpoint(copy.path()));
                 copy.writeMarker();
-                boolean hasLeases;
+                boolean hasTooMuch;
                 Database written = new SecondaryDatabase(copy, CACHE_BYTES);
                 try (KvStore store = RocksDbStore.open(written, true)) {
                     checked(written, RocksHandles::verifyChecksums);
-                    hasLeases = !store.listRefs(LEASES).isEmpty();
+                    hasTooMuch = LEFT_OUT.stream()
+                            .anyMatch(prefix -> !store.listRefs(prefix).isEmpty());
                 }
-                if (hasLeases) {
-                    removeLeases(copy);
+                if (hasTooMuch) {
+                    removeLeftOut(copy);
                 }
                 Files.move(copy.path(), folder, StandardCopyOption.ATOMIC_MOVE);
             }
@@ -56,12 +63,13 @@ final class Backup {
         }
     }
 
-    /** Deletes the leases of a copy. A reconciler without one is paused, and so does not send an old state to its devices. */
-    private static void removeLeases(StoreFolder copy) {
+    private static void removeLeftOut(StoreFolder copy) {
         try (KvStore written = RocksDbStore.open(new PrimaryDatabase(copy, CACHE_BYTES), true)) {
-            written.listRefs(LEASES).forEach((ref, value) -> {
-                boolean unused = written.compareAndSetRef(ref, value, null);
-            });
+            for (String prefix : LEFT_OUT) {
+                written.listRefs(prefix).forEach((ref, value) -> {
+                    boolean unused = written.compareAndSetRef(ref, value, null);
+                });
+            }
         }
     }
 

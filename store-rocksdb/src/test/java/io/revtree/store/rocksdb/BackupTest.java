@@ -9,6 +9,7 @@ import io.revtree.store.KvStores;
 import io.revtree.store.StoreException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -110,6 +111,22 @@ class BackupTest {
         }
         try (KvStore copy = KvStores.open("rocksdb:" + backup + "?readonly=true")) {
             assertThat(copy.listRefs("leases/")).isEmpty();
+            assertWhole(copy, 1, 1);
+        }
+    }
+
+    @Test
+    @DisplayName("has no deadlines, so that a restored store takes no commit back")
+    void hasNoDeadlines() {
+        List<String> refs = List.of("heads/~deadlines", "tags/~deadline/1/since");
+        try (KvStore open = KvStores.open("rocksdb:" + store)) {
+            SampleCommits.publish(open, "main", 1);
+            assertThat(refs).allMatch(ref -> open.compareAndSetRef(ref, null, new byte[] {1}));
+            RocksDbStoreProvider.backup(open, backup);
+            assertThat(open.listRefs("").keySet()).containsAll(refs);
+        }
+        try (KvStore copy = KvStores.open("rocksdb:" + backup + "?readonly=true")) {
+            assertThat(copy.listRefs("").keySet()).doesNotContainAnyElementsOf(refs);
             assertWhole(copy, 1, 1);
         }
     }
