@@ -45,6 +45,16 @@ public interface ConfigObserver {
     default void commitFailed(String branch, Throwable fault, Duration time, int tries) {}
 
     /**
+     * Called when this root has confirmed a commit with a deadline, or taken it back. Of all processes, only the one that records the
+     * outcome is told.
+     *
+     * @param branch the name of the branch
+     * @param commit the commit that had the deadline
+     * @param isConfirmed true if the commit stays, false if it was taken back
+     */
+    default void deadlineEnded(String branch, CommitId commit, boolean isConfirmed) {}
+
+    /**
      * Called after each call of the store.
      *
      * @param operation the operation

@@ -185,6 +185,7 @@ class RunnableJarIT {
                             "revtree_store_calls_seconds_count",
                             "revtree_server_watches 0",
                             "revtree_reconcilers ",
+                            "revtree_unconfirmed_waiting ",
                             "jvm_memory_used_bytes");
             process.destroy();
             assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();

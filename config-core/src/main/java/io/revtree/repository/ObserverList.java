@@ -3,6 +3,7 @@ package io.revtree.repository;
 import io.revtree.ChangeKind;
 import io.revtree.Collected;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigObserver;
 import io.revtree.Pruned;
 import io.revtree.RootStatistics;
@@ -96,6 +97,11 @@ public final class ObserverList implements ConfigObserver {
     @Override
     public void storeCalled(StoreOperation operation, Duration time, @Nullable Throwable fault) {
         each(observer -> observer.storeCalled(operation, time, fault));
+    }
+
+    @Override
+    public void deadlineEnded(String branch, CommitId commit, boolean isConfirmed) {
+        each(observer -> observer.deadlineEnded(branch, commit, isConfirmed));
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.revtree.ConfigRoot;
 import io.revtree.status.ReconcilerStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -30,11 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReconcilerMetrics implements AutoCloseable {
 
-    private static final Duration WAIT = Duration.ofSeconds(2);
-
     private final MeterRegistry registry;
     private final Tags tags;
-    private final StatusReader statuses;
+    private final StatusReader<Map<String, ReconcilerStatus>> statuses;
     private final Meter count;
 
     // Guarded by this.
@@ -61,7 +58,8 @@ public final class ReconcilerMetrics implements AutoCloseable {
     public ReconcilerMetrics(ConfigRoot root, MeterRegistry registry, Iterable<Tag> tags) {
         this.registry = registry;
         this.tags = Tags.of(tags);
-        this.statuses = new StatusReader(() -> read(root), registry.config().clock(), WAIT);
+        this.statuses = new StatusReader<>(
+                "reconcilers", () -> read(root), registry.config().clock(), StatusReader.WAIT);
         // This gauge always exists, so each scrape looks for new reconcilers.
         this.count = Gauge.builder("revtree.reconcilers", () -> {
                     Map<String, ReconcilerStatus> all = statuses.current();

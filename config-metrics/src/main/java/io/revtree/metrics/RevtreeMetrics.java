@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.Timer;
 import io.revtree.ChangeKind;
 import io.revtree.Collected;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigObserver;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
@@ -42,6 +43,8 @@ public final class RevtreeMetrics implements ConfigObserver {
     private final DistributionSummary tries;
     private final Counter conflicts;
     private final Counter refusals;
+    private final Counter confirmed;
+    private final Counter takenBack;
     private volatile Supplier<RootStatistics> statistics = () -> NONE;
     private volatile double commitsKept = Double.NaN;
     private volatile double objectsKept = Double.NaN;
@@ -76,6 +79,9 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .description("Commits that were refused, because rules or checks reported violations")
                 .tags(this.tags)
                 .register(registry);
+        // Both exist from the start, or an alert would miss the first increase.
+        this.confirmed = deadlineCounter("confirmed");
+        this.takenBack = deadlineCounter("taken_back");
         FunctionCounter.builder("revtree.cache.misses", this, metrics -> metrics.now(RootStatistics::cacheMisses))
                 .description("Objects that were read from the store, because the cache did not have them")
                 .tags(this.tags)
@@ -100,6 +106,14 @@ public final class RevtreeMetrics implements ConfigObserver {
                 null,
                 "Objects that the last collection of this root kept",
                 metrics -> metrics.objectsKept);
+    }
+
+    private Counter deadlineCounter(String outcome) {
+        return Counter.builder("revtree.deadlines.ended")
+                .description("Commits with a deadline that this root has confirmed or taken back")
+                .tags(tags)
+                .tag("outcome", outcome)
+                .register(registry);
     }
 
     private void gauge(String name, @Nullable String unit, String description, ToDoubleFunction<RevtreeMetrics> value) {
@@ -162,6 +176,11 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     private static String name(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public void deadlineEnded(String branch, CommitId commit, boolean isConfirmed) {
+        (isConfirmed ? confirmed : takenBack).increment();
     }
 
     @Override

@@ -1,9 +1,7 @@
 package io.revtree.metrics;
 
 import io.micrometer.core.instrument.Clock;
-import io.revtree.status.ReconcilerStatus;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,33 +12,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the status of all reconcilers for the gauges of a scrape, which share one read. At most one read is open, in a thread of its
+ * Reads a status from the store for the gauges of a scrape, which share one read. At most one read is open, in a thread of its
  * own, so a store that hangs delays a scrape only by a fixed wait. Thread-safe.
  */
-final class StatusReader {
+final class StatusReader<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StatusReader.class);
 
     /** Micrometer does not tell where a scrape begins, so gauges that are read within this time count as one scrape. */
     static final Duration SCRAPE = Duration.ofSeconds(2);
 
+    /** The longest time for which a scrape waits for a read. */
+    static final Duration WAIT = Duration.ofSeconds(2);
+
     /** The greatest age of a read that was too slow for its own scrape, and serves the next one. */
     static final Duration LATE_MAX = Duration.ofMinutes(2);
 
-    private record Reading(Map<String, ReconcilerStatus> byName, long beganNanos) {}
+    private record Reading<T>(T status, long beganNanos) {}
 
-    private final Supplier<Map<String, ReconcilerStatus>> source;
+    private final String subject;
+    private final Supplier<T> source;
     private final Clock clock;
     private final Duration wait;
 
     /** The read that no scrape has shown yet. */
-    private @Nullable CompletableFuture<Reading> unshown;
+    private @Nullable CompletableFuture<Reading<T>> unshown;
 
-    private @Nullable Reading shown;
+    private @Nullable Reading<T> shown;
     private long shownUntilNanos;
     private boolean isFailing;
 
-    StatusReader(Supplier<Map<String, ReconcilerStatus>> source, Clock clock, Duration wait) {
+    /** @param subject what the status is of, for the log */
+    StatusReader(String subject, Supplier<T> source, Clock clock, Duration wait) {
+        this.subject = subject;
         this.source = source;
         this.clock = clock;
         this.wait = wait;
@@ -52,23 +56,23 @@ final class StatusReader {
         unshown = read();
     }
 
-    /** Returns the status of each reconciler by its name; null if it is unknown. */
-    synchronized @Nullable Map<String, ReconcilerStatus> current() {
+    /** Returns the status; null if it is unknown. */
+    synchronized @Nullable T current() {
         if (clock.monotonicTime() - shownUntilNanos >= 0) {
             shown = next();
             shownUntilNanos = clock.monotonicTime() + SCRAPE.toNanos();
         }
-        return shown == null ? null : shown.byName();
+        return shown == null ? null : shown.status();
     }
 
-    private @Nullable Reading next() {
-        Reading late = null;
+    private @Nullable Reading<T> next() {
+        Reading<T> late = null;
         if (unshown != null && unshown.isDone()) {
             late = unshown.isCompletedExceptionally() ? null : unshown.join();
             unshown = null;
         }
         try {
-            Reading fresh = read().get(wait.toNanos(), TimeUnit.NANOSECONDS);
+            Reading<T> fresh = read().get(wait.toNanos(), TimeUnit.NANOSECONDS);
             unshown = null;
             isFailing = false;
             return fresh;
@@ -77,7 +81,7 @@ final class StatusReader {
             return late != null && clock.monotonicTime() - late.beganNanos() <= LATE_MAX.toNanos() ? late : null;
         } catch (ExecutionException e) {
             if (!isFailing) {
-                LOG.warn("the metrics of reconcilers are unknown: {}", String.valueOf(e.getCause()));
+                LOG.warn("the metrics of {} are unknown: {}", subject, String.valueOf(e.getCause()));
             }
             unshown = null;
             isFailing = true;
@@ -88,10 +92,10 @@ final class StatusReader {
         }
     }
 
-    private CompletableFuture<Reading> read() {
+    private CompletableFuture<Reading<T>> read() {
         if (unshown == null) {
             long began = clock.monotonicTime();
-            unshown = CompletableFuture.supplyAsync(() -> new Reading(source.get(), began), task -> {
+            unshown = CompletableFuture.supplyAsync(() -> new Reading<>(source.get(), began), task -> {
                 Thread thread = new Thread(task, "revtree-metrics");
                 thread.setDaemon(true);
                 thread.start();

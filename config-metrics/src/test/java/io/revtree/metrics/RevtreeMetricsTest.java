@@ -157,7 +157,7 @@ class RevtreeMetricsTest {
             registry.counter("revtree.failures", "tree", "inventory", "where", "listener");
             Set<String> names = found("(?m)^# TYPE (\\S+) ", registry.scrape());
             assertThat(names).contains("revtree_commits_seconds", "revtree_cache_misses_total");
-            assertThat(found("`(revtree_(?!server_|reconciler)\\w+)`", Files.readString(PAGE)))
+            assertThat(found("`(revtree_(?!server_|reconciler|unconfirmed)\\w+)`", Files.readString(PAGE)))
                     .containsExactlyInAnyOrderElementsOf(names.stream()
                             .filter(name -> !name.endsWith("_max"))
                             .toList());

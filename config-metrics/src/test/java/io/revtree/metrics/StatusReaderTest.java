@@ -20,7 +20,8 @@ class StatusReaderTest {
     private final Semaphore answers = new Semaphore(0);
     private final BlockingQueue<Thread> reads = new LinkedBlockingQueue<>();
 
-    private final StatusReader reader = new StatusReader(
+    private final StatusReader<Map<String, ReconcilerStatus>> reader = new StatusReader<>(
+            "reconcilers",
             () -> {
                 reads.add(Thread.currentThread());
                 answers.acquireUninterruptibly();

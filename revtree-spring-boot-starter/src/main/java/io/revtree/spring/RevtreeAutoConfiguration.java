@@ -8,6 +8,7 @@ import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.spi.SecretCipher;
+import io.revtree.status.Confirmations;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -157,6 +158,17 @@ public final class RevtreeAutoConfiguration {
     @Bean
     static LazyInitializationExcludeFilter configChangedBeans() {
         return (name, definition, type) -> !ConfigChangedMethods.of(type).isEmpty();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    Confirmations revtreeConfirmations(ConfigRoot root) {
+        return root.confirmations();
+    }
+
+    @Bean
+    DeadlineLifecycle revtreeDeadlines(ConfigRoot root, RevtreeProperties properties) {
+        return new DeadlineLifecycle(root, properties.keepDeadlines());
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.revtree.spring;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.revtree.ConfigRoot;
+import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
 import org.jspecify.annotations.Nullable;
@@ -38,5 +39,15 @@ public final class RevtreeMetricsAutoConfiguration {
     ReconcilerMetrics revtreeReconcilerMetrics(ObjectProvider<ConfigRoot> roots, MeterRegistry registry) {
         ConfigRoot root = roots.getIfUnique();
         return root == null ? null : new ReconcilerMetrics(root, registry);
+    }
+
+    /** Reports the commits of all processes that wait for a confirmation. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    @Nullable
+    DeadlineMetrics revtreeDeadlineMetrics(ObjectProvider<ConfigRoot> roots, MeterRegistry registry) {
+        ConfigRoot root = roots.getIfUnique();
+        return root == null ? null : new DeadlineMetrics(root, registry);
     }
 }

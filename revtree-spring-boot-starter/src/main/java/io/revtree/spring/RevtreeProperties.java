@@ -20,6 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param keyFile file with the private keys that reveal secrets, as revtree keygen writes it
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
+ * @param keepDeadlines whether the application also takes back the unconfirmed commits of other processes and of its own earlier runs
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -31,14 +32,15 @@ public record RevtreeProperties(
         @DefaultValue("2") int formatVersion,
         @Nullable String keyFile,
         @Nullable String publicKey,
-        @DefaultValue Map<String, ReconcilerProperties> reconcilers) {
+        @DefaultValue Map<String, ReconcilerProperties> reconcilers,
+        @DefaultValue("false") boolean keepDeadlines) {
 
     /** Creates the properties. */
     @ConstructorBinding
     public RevtreeProperties {}
 
     /**
-     * Creates the properties with the default format version, without keys, and without settings of reconcilers.
+     * Creates the properties with the default format version, and without keys, settings of reconcilers or keeping of deadlines.
      *
      * @param url URL of the store
      * @param rootType generated class of the tree's root message
@@ -52,7 +54,7 @@ public record RevtreeProperties(
             @Nullable String author,
             boolean follow,
             Retention retention) {
-        this(url, rootType, author, follow, retention, 2, null, null, Map.of());
+        this(url, rootType, author, follow, retention, 2, null, null, Map.of(), false);
     }
 
     /**

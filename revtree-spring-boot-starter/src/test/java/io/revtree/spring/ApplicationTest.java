@@ -17,6 +17,8 @@ import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.status.Confirmations;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
@@ -155,15 +157,15 @@ class ApplicationTest {
         ConfigRoot.builder(store, Inventory.schemaWithRules())
                 .create(Network.getDefaultInstance())
                 .close();
-        context = SpringApplication.run(
-                Application.class,
-                "--server.port=0",
-                "--server.address=127.0.0.1",
-                "--revtree.url=" + URL,
-                "--revtree.root-type=" + Network.class.getName(),
-                "--management.endpoint.health.show-details=always",
-                "--management.health.cassandra.enabled=false",
-                "--spring.main.banner-mode=off");
+        context = new SpringApplication(Application.class, TrialController.class)
+                .run(
+                        "--server.port=0",
+                        "--server.address=127.0.0.1",
+                        "--revtree.url=" + URL,
+                        "--revtree.root-type=" + Network.class.getName(),
+                        "--management.endpoint.health.show-details=always",
+                        "--management.health.cassandra.enabled=false",
+                        "--spring.main.banner-mode=off");
     }
 
     @AfterAll
@@ -289,6 +291,26 @@ class ApplicationTest {
         HttpResponse<String> carried = send("GET", "/wrapped/completion", "");
         assertThat(carried.statusCode()).isEqualTo(404);
         assertThat(carried.body()).contains("\"path\":\"/adapters/none\"");
+    }
+
+    private static String tryOut(String adapter) throws Exception {
+        return send("POST", "/trials", "{\"id\":\"" + adapter + "\"}").body().replace("\"", "");
+    }
+
+    @Test
+    void aCommitWithADeadlineIsConfirmedUnlessItWasTakenBack() throws Exception {
+        String kept = tryOut("kept");
+        assertThat(send("POST", "/trials/" + kept + "/confirm", "").body()).contains(kept, "\"state\":\"CONFIRMED\"");
+
+        String late = tryOut("late");
+        DeadlineStatus takenBack = context.getBean(Confirmations.class).rollback(late);
+
+        HttpResponse<String> refusal = send("POST", "/trials/" + late + "/confirm", "");
+        assertThat(refusal.statusCode()).isEqualTo(409);
+        assertThat(refusal.body()).contains("\"kind\":\"CONFLICT\"", "taken back");
+        assertThat(send("POST", "/trials/" + takenBack.result() + "/confirm", "")
+                        .statusCode())
+                .isEqualTo(404);
     }
 
     @Test

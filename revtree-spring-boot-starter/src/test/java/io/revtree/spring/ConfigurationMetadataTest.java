@@ -25,6 +25,7 @@ class ConfigurationMetadataTest {
                             "revtree.root-type",
                             "revtree.retention.age",
                             "revtree.format-version",
+                            "revtree.keep-deadlines",
                             "revtree.key-file",
                             "revtree.reconcilers",
                             "revtree.public-key");

@@ -17,6 +17,7 @@ import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.server.RevtreeServer;
@@ -149,7 +150,8 @@ public final class ServeCommand extends StoreCommand {
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
                 JvmGcMetrics pauses = new JvmGcMetrics();
                 OpenTree tree = OpenTree.load(url, branch(), name, keyring, new RevtreeMetrics(registry));
-                ReconcilerMetrics unused = new ReconcilerMetrics(tree.root(), registry)) {
+                ReconcilerMetrics reconcilers = new ReconcilerMetrics(tree.root(), registry);
+                DeadlineMetrics deadlines = new DeadlineMetrics(tree.root(), registry)) {
             if (keyring != null) {
                 keyring.checkOpens(tree.root().head().schema().sealingKey());
             }
