@@ -21,6 +21,7 @@ import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.folder.FileSchemas;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  revtree schema > network.proto",
             "  revtree schema --dir protos --with-service",
+            "  revtree schema --json-schema --dir config",
             "  revtree schema --schema network.proto --dry-run",
             "  revtree schema --schema network.proto -m 'add the serial number'",
             "  revtree schema --deep-merge --merge-key a.Host.routes=name",
@@ -97,6 +99,17 @@ public final class SchemaCommand extends ServiceCommand {
 
     @Option(names = "--with-service", description = "With --dir: add the file of the server's gRPC service.")
     private boolean withService;
+
+    @Option(
+            names = "--json-schema",
+            arity = "0..1",
+            fallbackValue = "",
+            paramLabel = "PATTERN",
+            description = {
+                "Print a JSON Schema for editors: of the root, or of the nodes that match.",
+                "With --dir: write those of an exported folder into it, and print the settings for VS Code."
+            })
+    private @Nullable String jsonSchema;
 
     @Option(
             names = "--schema",
@@ -161,14 +174,19 @@ public final class SchemaCommand extends ServiceCommand {
 
     @Override
     protected void run(Output out) {
-        boolean prints = all || !names.isEmpty() || output != null || descriptorSet != null || folder != null;
+        boolean printsProtos = all || !names.isEmpty() || descriptorSet != null;
+        boolean prints = printsProtos || output != null || folder != null || jsonSchema != null;
         boolean lacksFiles = files.isEmpty() && !(includes.isEmpty() && children.isEmpty());
         boolean commits =
                 dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven() || keyFile.isGiven();
         if (lacksFiles || (changes() ? prints : commits)) {
             throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
                     + " the options for merges, rules and secrets change the schema with or without it;"
-                    + " otherwise the schema is printed, by NAME, --all, --output, --dir and --descriptor-set");
+                    + " otherwise the schema is printed, by NAME, --all, --output, --dir, --descriptor-set and --json-schema");
+        }
+        if (jsonSchema != null
+                && (printsProtos || withService || (folder != null && (output != null || !jsonSchema.isEmpty())))) {
+            throw usage("--json-schema takes a PATTERN and --output FILE, or else --dir with an exported folder");
         }
         if (folder == null ? withService : !names.isEmpty() || output != null) {
             throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
@@ -179,8 +197,19 @@ public final class SchemaCommand extends ServiceCommand {
         secrets.check();
         if (changes()) {
             upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), declared, out);
+        } else if (jsonSchema != null) {
+            printJsonSchema(new FileSchemas(stored()), jsonSchema.isEmpty() ? "/" : jsonSchema, out);
         } else {
             print(stored(), out);
+        }
+    }
+
+    private void printJsonSchema(FileSchemas schemas, String pattern, Output out) {
+        String text = folder == null ? schemas.of(pattern) : schemas.write(folder, terminal());
+        if (output == null) {
+            text.lines().forEach(out::line);
+        } else {
+            write(output, (text + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
