@@ -1,5 +1,6 @@
 package io.revtree.deadline;
 
+import io.revtree.CommitId;
 import io.revtree.FaultKind;
 import io.revtree.TransactionId;
 import io.revtree.commit.Branch;
@@ -20,6 +21,7 @@ import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -204,9 +206,23 @@ final class Settler {
     }
 
     private @Nullable Entry decide(Entry entry, Predicate<Entry> condition, UnaryOperator<Entry.Builder> change) {
-        return records.change(
-                entry,
-                old -> condition.test(old) ? change.apply(old.toBuilder()).build() : old);
+        // The transaction can be tried several times; its last try tells whether this process has ended the record.
+        AtomicBoolean ends = new AtomicBoolean();
+        Entry after = records.change(entry, old -> {
+            Entry next = condition.test(old) ? change.apply(old.toBuilder()).build() : old;
+            ends.set(DeadlineRecords.hasEnded(next) && !DeadlineRecords.hasEnded(old));
+            return next;
+        });
+        if (ends.get() && after != null) {
+            repository
+                    .settings()
+                    .observer()
+                    .deadlineEnded(
+                            after.getBranch(),
+                            new CommitId(DeadlineRecords.id(after.getCommit())),
+                            after.getState() == State.CONFIRMED);
+        }
+        return after;
     }
 
     private CommitObject commit(Entry entry) {

@@ -180,9 +180,10 @@ public final class SchemaCommand extends ServiceCommand {
         boolean commits =
                 dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven() || keyFile.isGiven();
         if (lacksFiles || (changes() ? prints : commits)) {
-            throw usage("--schema takes a newer version, with --child, --include, --expect and --dry-run;"
-                    + " the options for merges, rules and secrets change the schema with or without it;"
-                    + " otherwise the schema is printed, by NAME, --all, --output, --dir, --descriptor-set and --json-schema");
+            throw usage(
+                    "--schema takes a newer version, with --child, --include, --expect and --dry-run;"
+                            + " the options for merges, rules and secrets change the schema with or without it;"
+                            + " otherwise the schema is printed, by NAME, --all, --output, --dir, --descriptor-set and --json-schema");
         }
         if (jsonSchema != null
                 && (printsProtos || withService || (folder != null && (output != null || !jsonSchema.isEmpty())))) {
