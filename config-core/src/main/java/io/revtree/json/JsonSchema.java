@@ -106,7 +106,7 @@ final class JsonSchema {
             schema.add("items", reference(Value.getDescriptor(), true));
             schema.add("additionalProperties", reference(Value.getDescriptor(), true));
         }
-        return anyOf(schema, orOpaque(typed()));
+        return anyOf(schema, orOpaque(typed("object")));
     }
 
     private JsonObject fields(Descriptor type, boolean isSecret, Collection<List<String>> elsewhere) {

@@ -37,8 +37,8 @@ final class ScalarSchemas {
             case UINT64, FIXED64 -> unsigned(Long.SIZE);
             case FLOAT, DOUBLE -> orOpaque(matching(DECIMAL, "number", "string", "null"));
             case BOOL -> matching(BOOL, "boolean", "string", "null");
-            // A text field takes 1.10 and true as they are written.
-            case STRING -> typed("string", "number", "boolean", "null");
+            // A text field takes 1.10 and true as they are written. Editors would propose true if the type were listed.
+            case STRING -> anyOf(typed("string"), object("not", typed("object", "array")));
             case BYTES -> matching(BASE64, "string", "null");
             case ENUM -> of(field.getEnumType());
             case MESSAGE, GROUP -> throw new IllegalArgumentException(field + " is a message");
@@ -102,6 +102,9 @@ final class ScalarSchemas {
     /** Lets a schema allow the {@link OpaqueForm} too, in a way that editors do not propose. */
     static JsonObject orOpaque(JsonObject schema) {
         JsonArray types = schema.getAsJsonArray("type");
+        if (types == null) {
+            return anyOf(schema, orOpaque(typed("object")));
+        }
         if (!types.contains(new JsonPrimitive("object"))) {
             types.add("object");
         }
