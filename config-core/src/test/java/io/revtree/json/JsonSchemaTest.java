@@ -14,6 +14,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.revtree.Rounds;
 import io.revtree.sample.Everything;
 import io.revtree.sample.edition.Modern;
 import io.revtree.sample.old.Old;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The JSON Schema for editors, judged by an independent validator and compared with the codec's own reader. */
 class JsonSchemaTest {
 
-    private static final int MESSAGES = Integer.getInteger("revtree.jsonschema.messages", 60);
+    private static final int MESSAGES = Rounds.of(240);
     private static final SchemaRegistry VALIDATORS = SchemaRegistry.withDefaultDialect(
             SpecificationVersion.DRAFT_7,
             registry -> registry.schemaLoader(loader -> loader.fetchRemoteResources(false)));
