@@ -21,6 +21,8 @@ module io.revtree {
             io.revtree.service;
     exports io.revtree.deadline to
             com.google.protobuf;
+    exports io.revtree.apply to
+            com.google.protobuf;
     exports io.revtree.index to
             com.google.protobuf;
     exports io.revtree.lease to

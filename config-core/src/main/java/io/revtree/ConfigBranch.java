@@ -3,8 +3,12 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigProxy.ProxyRegistration;
+import io.revtree.apply.FolderCommit;
 import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
+import io.revtree.folder.PreparedApply;
 import io.revtree.history.CommitObject;
 import io.revtree.history.HistoryCuts;
 import io.revtree.hooks.Worktree;
@@ -25,6 +29,7 @@ import io.revtree.write.PreparedPatch;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -304,6 +309,25 @@ public class ConfigBranch extends TreeEditor {
     public PreparedCommit prepareCherryPick(String revision, Function<Conflict, MergeChoice> decide) {
         checkOpen();
         return PreparedPatch.cherryPick(writer, revision, decide);
+    }
+
+    /**
+     * Prepares to merge the files of a folder into this branch, as one commit. The base of the merge is the content that the folder
+     * last applied, or else the commit of its export; docs/files.md has the rules. A preview writes nothing.
+     *
+     * <p>The preview and the commit throw {@link FolderException} if the files do not fit the patterns, or if a value differs and there
+     * is no base; and {@link SecretException} for a plain secret. The commit needs format version 2.
+     *
+     * @param folder the files
+     * @param how the ways in which the files may override the tree
+     * @param decide decides conflicts, in which the branch is ours and the files are theirs
+     * @param progress receives the number of files that were taken in so far
+     * @return the merge, which has not read anything yet
+     */
+    public PreparedApply prepareApply(
+            Folder folder, ApplyOptions how, Function<Conflict, MergeChoice> decide, IntConsumer progress) {
+        checkOpen();
+        return new FolderCommit(writer, folder, how, options.isStrict(), decide, progress);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import io.revtree.folder.Folders;
 import io.revtree.gc.Housekeeping;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
@@ -660,6 +661,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
+        parts.folders().settle();
         return housekeeping().prune(retention, progress);
     }
 
@@ -741,6 +743,15 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Reconcilers reconcilers() {
         return parts.ledgers();
+    }
+
+    /**
+     * Returns the records of the folders that were exported from this tree or {@linkplain #prepareApply applied} to it.
+     *
+     * @return the means to list and forget them
+     */
+    public Folders folders() {
+        return parts.folders();
     }
 
     /**

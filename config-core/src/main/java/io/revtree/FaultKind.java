@@ -96,6 +96,9 @@ public enum FaultKind {
         if (fault instanceof DeadlineException ofDeadline) {
             return ofDeadline.kind();
         }
+        if (fault instanceof FolderException ofFolder) {
+            return ofFolder.kind();
+        }
         if (fault instanceof PrunedRevisionException) {
             return GONE;
         }

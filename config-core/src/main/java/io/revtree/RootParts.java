@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.apply.StoredFolders;
 import io.revtree.commit.Branches;
 import io.revtree.deadline.Deadlines;
 import io.revtree.index.HistoryIndex;
@@ -9,20 +10,30 @@ import io.revtree.ledger.Ledgers;
 import io.revtree.repository.Repository;
 
 /** The parts that a root shares with all its branches. Thread-safe. */
-record RootParts(Repository repository, HistoryIndex index, Branches branches, Ledgers ledgers, Deadlines deadlines) {
+record RootParts(
+        Repository repository,
+        HistoryIndex index,
+        Branches branches,
+        Ledgers ledgers,
+        StoredFolders folders,
+        Deadlines deadlines) {
     static RootParts of(Repository repository, SpanSizes spanSizes) {
         HistoryIndex index = new HistoryIndex(repository, spanSizes);
         Branches branches = new Branches(repository, index);
         Ledger.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
         Ledgers ledgers = new Ledgers(repository, branches, views);
-        Deadlines deadlines =
-                new Deadlines(repository, branches, ledgers, (branch, commit, wayBack) -> ledgers.follow(branch));
-        return new RootParts(repository, index, branches, ledgers, deadlines);
+        StoredFolders folders = new StoredFolders(repository);
+        Deadlines deadlines = new Deadlines(repository, branches, ledgers, (branch, commit, wayBack) -> {
+            folders.takenBack(branch, commit, wayBack);
+            ledgers.follow(branch);
+        });
+        return new RootParts(repository, index, branches, ledgers, folders, deadlines);
     }
 
     /** Brings the side branches to a new schema of a branch, which may seal secrets anew. */
     void followSchema(String branch) {
         ledgers.follow(branch);
         deadlines.followSchema();
+        folders.followSchema(branch, branches.open(branch).head().commit());
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.apply;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -29,8 +30,12 @@ public final class Coverage {
     /** A pattern in the tree's own spelling, with its steps. */
     record Route(String pattern, List<Step> steps) {}
 
-    /** A place in the tree with the patterns that match it or can match below it. */
-    record Position(int depth, List<Route> open) {
+    /**
+     * A place in the tree with the patterns that match it or can match below it.
+     *
+     * @param isInFile whether a node above it has a file
+     */
+    record Position(int depth, List<Route> open, boolean isInFile) {
 
         Position below(ChildField field, @Nullable Key key) {
             List<Route> matching = new ArrayList<>(open.size());
@@ -42,7 +47,7 @@ public final class Coverage {
                     }
                 }
             }
-            return new Position(depth + 1, matching);
+            return new Position(depth + 1, matching, isCovered());
         }
 
         private boolean leadsInto(Route route, ChildField field) {
@@ -84,6 +89,14 @@ public final class Coverage {
         boolean isFile() {
             return pattern() != null;
         }
+
+        boolean isCovered() {
+            return isInFile || isFile();
+        }
+
+        boolean isCoveredOrAbove() {
+            return isInFile || !open.isEmpty();
+        }
     }
 
     private final NodeType root;
@@ -97,6 +110,72 @@ public final class Coverage {
         }
         this.root = root;
         this.routes = patterns.stream().map(this::route).distinct().toList();
+    }
+
+    private Coverage(List<Route> routes, NodeType root) {
+        this.root = root;
+        this.routes = routes;
+    }
+
+    /** Returns the patterns of a record, without those that lead into fields which the schema lacks. */
+    static Coverage of(NodeType root, List<FolderProtos.Pattern> patterns) {
+        List<Route> routes = new ArrayList<>();
+        for (FolderProtos.Pattern pattern : patterns) {
+            List<Step> steps = decode(root, pattern.getStepsList());
+            if (steps != null) {
+                routes.add(new Route(pattern.getText(), steps));
+            }
+        }
+        return new Coverage(routes, root);
+    }
+
+    /** Returns the patterns as a record has them. */
+    List<FolderProtos.Pattern> encoded() {
+        return routes.stream()
+                .map(route -> FolderProtos.Pattern.newBuilder()
+                        .setText(route.pattern)
+                        .addAllSteps(encode(route.steps))
+                        .build())
+                .toList();
+    }
+
+    static List<FolderProtos.Step> encode(List<Step> steps) {
+        return steps.stream()
+                .map(step -> FolderProtos.Step.newBuilder()
+                        .setField(step.field.number())
+                        .setKey(step.key == null ? ByteString.EMPTY : ByteString.copyFrom(step.key.bytes()))
+                        .setIsAnyKey(step.key == null && step.field.isContainer())
+                        .build())
+                .toList();
+    }
+
+    /** Returns the steps of a record; null if the schema lacks one of their fields. */
+    static @Nullable List<Step> decode(NodeType root, List<FolderProtos.Step> encoded) {
+        List<Step> steps = new ArrayList<>();
+        for (FolderProtos.Step step : encoded) {
+            ChildField field = type(root, steps).child(step.getField());
+            if (field == null) {
+                return null;
+            }
+            boolean hasKey = field.isContainer() && !step.getIsAnyKey();
+            steps.add(new Step(field, hasKey ? Key.of(step.getKey().toByteArray()) : null));
+        }
+        return steps;
+    }
+
+    /** Returns the type of the node to which steps lead. */
+    static NodeType type(NodeType root, List<Step> steps) {
+        return steps.isEmpty() ? root : steps.get(steps.size() - 1).field.type();
+    }
+
+    /** Returns the path of the node to which steps lead. */
+    static ConfigPath path(List<Step> steps) {
+        ConfigPath path = ConfigPath.ROOT;
+        for (Step step : steps) {
+            path = path.field(step.field.name());
+            path = step.key == null ? path : path.with(step.field.key().format(step.key));
+        }
+        return path;
     }
 
     private Route route(String text) {
@@ -136,12 +215,8 @@ public final class Coverage {
         return routes.stream().map(Route::pattern).toList();
     }
 
-    List<Route> routes() {
-        return routes;
-    }
-
     Position start() {
-        return new Position(0, routes);
+        return new Position(0, routes, false);
     }
 
     /** Returns the steps to a node; null if the schema has no node at the path. */
@@ -192,9 +267,7 @@ public final class Coverage {
         if (steps == null) {
             throw new InvalidPathException(path.toString(), "is not the path of a node");
         }
-        NodeType type =
-                steps.isEmpty() ? root : steps.get(steps.size() - 1).field.type();
-        return content(path, type, at(steps), node, leftOut);
+        return content(path, type(root, steps), at(steps), node, leftOut);
     }
 
     private static Message content(

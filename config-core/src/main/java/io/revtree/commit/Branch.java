@@ -1,5 +1,6 @@
 package io.revtree.commit;
 
+import io.revtree.ChangeId;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.Registration;
@@ -253,6 +254,11 @@ public final class Branch {
     ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
         return drafter.preview(
                 head, info, info.deadline() == null ? update : deadlines.get().admit(this, info, head, update));
+    }
+
+    /** Returns the id of the change that a draft makes, for its announcer. */
+    public ChangeId changeId(Draft draft, CommitInfo info) {
+        return drafter.changeId(draft, info);
     }
 
     /**

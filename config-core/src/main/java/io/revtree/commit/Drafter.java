@@ -1,5 +1,6 @@
 package io.revtree.commit;
 
+import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
 import io.revtree.Violation;
 import io.revtree.gate.Candidate;
@@ -82,6 +83,13 @@ final class Drafter {
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         return repository.reading(
                 base.commit(), () -> gate.preview(candidate(base, info, settle(base, info, allowed(base, wanted)))));
+    }
+
+    /** Returns the id of the change that a draft makes. */
+    ChangeId changeId(Draft draft, CommitInfo info) {
+        BranchHead next = draft.next();
+        return gate.changeId(candidate(
+                draft.base(), info, new Settled(next.tree(), next.commit().schema(), true, List.of())));
     }
 
     /** Returns the tree that an update of a head would store. */

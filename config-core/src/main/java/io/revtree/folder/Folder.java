@@ -17,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param patterns the patterns of the nodes that have files, as {@link io.revtree.FilePatterns} reads them
  * @param exported the commit from which the folder was last exported; null if it was written by hand
  * @param files the message of each file by the path of its node: the node, with all below it that has no file of its own
+ * @param exportedPatterns the patterns of that export. Nodes of a pattern that was added by hand never had files
  */
 public record Folder(
-        String name, List<String> patterns, @Nullable CommitId exported, Map<String, Message> files) {
+        String name,
+        List<String> patterns,
+        @Nullable CommitId exported,
+        Map<String, Message> files,
+        List<String> exportedPatterns) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
@@ -32,6 +37,19 @@ public record Folder(
         checkName(name);
         patterns = List.copyOf(patterns);
         files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+        exportedPatterns = List.copyOf(exportedPatterns);
+    }
+
+    /**
+     * Creates a folder whose patterns are those of its export.
+     *
+     * @param name the name by which the tree remembers what the folder last applied
+     * @param patterns the patterns of the nodes that have files
+     * @param exported the commit from which the folder was last exported; null if it was written by hand
+     * @param files the message of each file by the path of its node
+     */
+    public Folder(String name, List<String> patterns, @Nullable CommitId exported, Map<String, Message> files) {
+        this(name, patterns, exported, files, patterns);
     }
 
     /**

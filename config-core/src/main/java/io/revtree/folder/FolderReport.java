@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param emptyPatterns the patterns without any file, whose nodes are removed only with {@link ApplyOptions#allowsEmpty}; only
  *     those that have nodes among {@code removals}
  * @param alreadyApplied the commit by which this folder has made the expected change before; otherwise null
+ * @param isEdited whether the files differ from the base, so that an export would overwrite edits
  */
 public record FolderReport(
         Base base,
@@ -23,7 +24,8 @@ public record FolderReport(
         List<ConfigChange> drift,
         List<String> removals,
         List<String> emptyPatterns,
-        @Nullable CommitId alreadyApplied) {
+        @Nullable CommitId alreadyApplied,
+        boolean isEdited) {
 
     /** The origins of a base. */
     public enum Base {

@@ -86,7 +86,7 @@ public final class Gate {
     }
 
     /** Hashes by the linked schema: the program's may have other names, or lack children that a merge changes. */
-    private ChangeId changeId(Candidate commit) {
+    public ChangeId changeId(Candidate commit) {
         TreeContext types = linked.apply(commit.schemaAfter());
         Tree before = commit.before().in(types, stored.get());
         Tree after = commit.after().in(types, stored.get());

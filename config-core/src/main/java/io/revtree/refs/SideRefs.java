@@ -20,6 +20,9 @@ public final class SideRefs {
     /** Beginning of the names of the tags that hold commits for deadlines. */
     public static final String DEADLINE_TAGS = "~deadline/";
 
+    /** Beginning of the names of the side branch and the tags of a folder. */
+    public static final String FOLDER = "~folder/";
+
     /** End of the name of a side tag that keeps the later commits of a branch too. */
     public static final String SINCE = "/since";
 

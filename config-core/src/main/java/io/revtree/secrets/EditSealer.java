@@ -58,7 +58,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
     }
 
     /** Drops the white space around a sealed text, which a block of YAML or a copy from a terminal adds. */
-    private static ByteString trimmed(SecretValue value) {
+    static ByteString trimmed(SecretValue value) {
         String text = value.bytes().toString(StandardCharsets.ISO_8859_1).strip();
         return SealedText.isSealed(text) ? ByteString.copyFrom(text, StandardCharsets.ISO_8859_1) : value.bytes();
     }

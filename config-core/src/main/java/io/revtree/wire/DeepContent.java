@@ -106,6 +106,22 @@ public final class DeepContent {
         return normal(shape, Slice.canonical(shape, own), 0).toByteArray();
     }
 
+    /** Returns own fields in their normal form, except that a field with the content of a model's field has the bytes of that. */
+    public byte[] encodedLike(MessageShape shape, byte[] own, byte[] model) {
+        Map<Integer, Slice> ofModel = Slice.canonical(shape, model).runs();
+        ByteWriter out = new ByteWriter();
+        boolean isModel = true;
+        Map<Integer, Slice> runs = Slice.canonical(shape, own).runs();
+        for (Map.Entry<Integer, Slice> run : runs.entrySet()) {
+            Slice normal = normalFields(shape, run.getValue(), 0);
+            Slice there = ofModel.get(run.getKey());
+            boolean isEqual = there != null && normalFields(shape, there, 0).holdsSame(normal);
+            (there != null && isEqual ? there : normal).writeTo(out);
+            isModel &= isEqual;
+        }
+        return isModel && runs.size() == ofModel.size() ? model : out.toByteArray();
+    }
+
     /** Returns a message in which each Any is canonical too. */
     Slice normal(MessageShape shape, Slice message, int depth) {
         Packed packed = isAny(shape) ? unpack(message, depth) : null;

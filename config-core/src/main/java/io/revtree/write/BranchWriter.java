@@ -143,7 +143,7 @@ public record BranchWriter(
     }
 
     /** Throws if the root is closed, or if this thread runs code of the user that a commit waits for. */
-    void checkMayCommit() {
+    public void checkMayCommit() {
         checkWritable();
         branch.hooks().refuseInBeforeHook();
     }

@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** The user's function that decides conflicts, with the limits of code that a commit waits for. */
-final class ConflictDecider implements Function<Conflict, MergeChoice> {
+public final class ConflictDecider implements Function<Conflict, MergeChoice> {
 
     private final BranchWriter writer;
     private final Function<Conflict, MergeChoice> decide;
 
-    ConflictDecider(BranchWriter writer, Function<Conflict, MergeChoice> decide) {
+    public ConflictDecider(BranchWriter writer, Function<Conflict, MergeChoice> decide) {
         this.writer = writer;
         this.decide = decide;
     }
@@ -36,7 +36,7 @@ final class ConflictDecider implements Function<Conflict, MergeChoice> {
      *
      * @param attempts creates the attempt to commit, given the function that decides its conflicts
      */
-    ConfigPreview preview(String message, Function<Function<Conflict, MergeChoice>, CommitAttempt> attempts) {
+    public ConfigPreview preview(String message, Function<Function<Conflict, MergeChoice>, CommitAttempt> attempts) {
         Branch branch = writer.branch();
         Set<Conflict> left = new LinkedHashSet<>();
         BranchHead head = branch.refresh();

@@ -220,7 +220,8 @@ record Answers(Schemas schemas) {
                 list(answer, "drift", this::change),
                 texts(answer, "removals"),
                 texts(answer, "empty_patterns"),
-                commitIdOrNull(answer, "already_applied"));
+                commitIdOrNull(answer, "already_applied"),
+                answer.get("edited").getAsBoolean());
     }
 
     private static @Nullable CommitId commitIdOrNull(JsonObject object, String name) {

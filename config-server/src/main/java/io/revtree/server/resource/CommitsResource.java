@@ -74,7 +74,7 @@ public final class CommitsResource {
 
     private static Reply applying(Call call, WriteCall write) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
-        body.refuseOthers("name", "patterns", "exported", "files", "message", "decisions");
+        body.refuseOthers("name", "patterns", "exported", "exported_patterns", "files", "message", "decisions");
         Preconditions.refuse(call, "give expect, the change_id of the plan");
         Parameters parameters = call.parameters();
         ApplyOptions how = new ApplyOptions(

@@ -25,7 +25,7 @@ public final class FolderJson {
     private FolderJson() {}
 
     /**
-     * Writes the members {@code name}, {@code patterns}, {@code exported} and {@code files} into an open object.
+     * Writes the members {@code name}, {@code patterns}, {@code exported}, {@code exported_patterns} and {@code files} into an open object.
      *
      * @param out the writer
      * @param folder the folder
@@ -38,6 +38,9 @@ public final class FolderJson {
         CommitId exported = folder.exported();
         if (exported != null) {
             out.name("exported").value(exported.toString());
+        }
+        if (!folder.exportedPatterns().equals(folder.patterns())) {
+            TreeJson.texts(out, "exported_patterns", folder.exportedPatterns());
         }
         out.name("files").beginArray();
         for (Map.Entry<String, Message> file : folder.files().entrySet()) {
@@ -74,11 +77,15 @@ public final class FolderJson {
             }
         }
         JsonPart exported = object.member("exported");
+        JsonPart exportedPatterns = object.member("exported_patterns");
         return new Folder(
                 object.required("name").text(),
                 patterns,
                 exported == null ? null : CommitId.parse(exported.text()),
-                files);
+                files,
+                exportedPatterns == null
+                        ? patterns
+                        : exportedPatterns.items().stream().map(JsonPart::text).toList());
     }
 
     /**
@@ -96,6 +103,7 @@ public final class FolderJson {
         if (base != null) {
             out.name("base_commit").value(base.toString());
         }
+        out.name("edited").value(report.isEdited());
         out.name("drift_count").value(report.drift().size());
         out.name("drift").beginArray();
         for (ConfigChange change : report.drift().stream().limit(max).toList()) {

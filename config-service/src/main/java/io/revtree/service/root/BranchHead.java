@@ -18,6 +18,7 @@ import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
+import io.revtree.folder.PreparedApply;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.FolderOutcome;
@@ -59,12 +60,18 @@ final class BranchHead extends SnapshotState implements TreeHead {
 
     @Override
     public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
-        throw new UnsupportedOperationException();
+        if (options.result() != null) {
+            throw RequestException.malformed("result shows edits as they are merged; leave it out for a folder");
+        }
+        ConfigBranch target = branch.with(commitOptions(options));
+        PreparedApply apply = new Deciding(root, target, options.choices())
+                .merging(decide -> target.prepareApply(folder, how, decide, progress));
+        return new FolderOutcome(end(apply, options), apply.report());
     }
 
     @Override
     public boolean keepExport(String folder) {
-        return false;
+        return root.folders().keepExport(folder, commit().id());
     }
 
     @Override

@@ -55,7 +55,7 @@ final class Deciding {
      *
      * @param merge prepares the merge with some way to decide
      */
-    PreparedCommit merging(Function<Function<Conflict, MergeChoice>, PreparedCommit> merge) {
+    <C extends PreparedCommit> C merging(Function<Function<Conflict, MergeChoice>, C> merge) {
         Function<Conflict, MergeChoice> decide = decide(
                 branch.head(), () -> merge.apply(conflict -> MergeChoice.LEAVE).preview());
         String onto = choices.onto();

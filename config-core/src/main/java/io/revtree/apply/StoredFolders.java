@@ -1,0 +1,195 @@
+package io.revtree.apply;
+
+import com.google.protobuf.ByteString;
+import io.revtree.CommitId;
+import io.revtree.ConfigException;
+import io.revtree.ContentionException;
+import io.revtree.FaultKind;
+import io.revtree.FolderException;
+import io.revtree.apply.FolderProtos.Pattern;
+import io.revtree.apply.FolderProtos.Receipt;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderStatus;
+import io.revtree.folder.Folders;
+import io.revtree.history.CommitObject;
+import io.revtree.refs.HeadRef;
+import io.revtree.refs.SideRefs;
+import io.revtree.refs.StoreMeta;
+import io.revtree.refs.TagRef;
+import io.revtree.repository.Repository;
+import io.revtree.schema.TreeSchema;
+import io.revtree.store.StoreException;
+import io.revtree.thread.Retries;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The folders of an open tree, by their records in the store, and the events that all of their bases follow. Thread-safe. */
+public final class StoredFolders implements Folders {
+
+    static final int TRIES_MAX = 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoredFolders.class);
+
+    private final Repository repository;
+
+    public StoredFolders(Repository repository) {
+        this.repository = repository;
+    }
+
+    @Override
+    public List<FolderStatus> list() {
+        return names().stream().map(this::status).toList();
+    }
+
+    private FolderStatus status(String name) {
+        FolderRecords records = new FolderRecords(repository, name);
+        List<FolderStatus.Base> bases = records.anchored(records.read()).stream()
+                .filter(each -> each.application().getIsSettled()
+                        || repository.commits().isKept(each.anchor()))
+                .map(each -> new FolderStatus.Base(
+                        each.application().getBranch(),
+                        each.anchor().commit(),
+                        each.application().getPatternsList().stream()
+                                .map(Pattern::getText)
+                                .toList()))
+                .toList();
+        CommitObject export = records.export();
+        return new FolderStatus(name, bases, export == null ? null : export.commit());
+    }
+
+    @Override
+    public boolean keepExport(String name, CommitId commit) {
+        Folder.checkName(name);
+        repository.checkOpen();
+        if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
+            return false;
+        }
+        new FolderRecords(repository, name).keepExport(repository.find(commit.toString()));
+        return true;
+    }
+
+    @Override
+    public void forget(String name) {
+        Folder.checkName(name);
+        repository.checkOpen();
+        if (!new FolderRecords(repository, name).delete()) {
+            List<String> others = names().stream().limit(10).toList();
+            throw new FolderException(
+                    FaultKind.NOT_FOUND,
+                    null,
+                    "there is no folder '" + name + "'; "
+                            + (others.isEmpty()
+                                    ? "none has been exported or applied"
+                                    : "there are " + String.join(", ", others)));
+        }
+    }
+
+    /**
+     * Takes the changes of a commit out of the base of the folder that made it, so that applying makes them again. It can be repeated.
+     *
+     * @param taken the commit that was taken back
+     * @param by the commit that took it back. The parents of both must still be kept
+     */
+    public void takenBack(String branch, CommitObject taken, CommitObject by) {
+        ByteString id = FolderRecords.bytes(taken.id());
+        for (String name : names(HeadRef.PREFIX)) {
+            FolderRecords records = new FolderRecords(repository, name);
+            records.settle();
+            for (Receipt receipt : records.read().getReceiptsList()) {
+                if (receipt.getCommit().equals(id)) {
+                    moveBase(records, branch, by, Base::hasTakeBacks);
+                    records.markTakenBack(taken.id());
+                }
+            }
+        }
+    }
+
+    /**
+     * Moves the bases of a branch to its head if secrets were marked or the key was changed, so that neither their records nor the
+     * commits that they keep have the old values. A failure is only logged.
+     */
+    public void followSchema(String branch, CommitObject head) {
+        forEachLogging("keep their old secrets until it is applied", records -> {
+            moveBase(records, branch, head, base -> {
+                CommitObject anchor = base.commit();
+                return anchor != null && !sealsAlike(anchor, head);
+            });
+            CommitObject export = records.export();
+            if (export != null
+                    && !sealsAlike(export, head)
+                    && repository.commits().descendsFrom(head, export)) {
+                records.releaseExport(export.id());
+            }
+        });
+    }
+
+    /** Releases the commits that only dead processes and deleted branches have needed. A failure is only logged. */
+    public void settle() {
+        forEachLogging("may keep more commits than they need", FolderRecords::settle);
+    }
+
+    private void forEachLogging(String consequence, Consumer<FolderRecords> action) {
+        SortedSet<String> names;
+        try {
+            names = names();
+        } catch (StoreException e) {
+            LOG.warn("The records of folders cannot be listed: {}", e.getMessage());
+            return;
+        }
+        for (String name : names) {
+            try {
+                action.accept(new FolderRecords(repository, name));
+            } catch (ConfigException | StoreException e) {
+                LOG.warn("The records of the folder {} {}: {}", name, consequence, e.getMessage());
+            }
+        }
+    }
+
+    private boolean sealsAlike(CommitObject one, CommitObject other) {
+        TreeSchema was = repository.schemas().read(one.schema());
+        TreeSchema now = repository.schemas().read(other.schema());
+        return was.secretFields().containsAll(now.secretFields()) && Objects.equals(was.sealingKey(), now.sealingKey());
+    }
+
+    private void moveBase(FolderRecords records, String branch, CommitObject head, Predicate<Base> isOutdated) {
+        Retries tries = new Retries(TRIES_MAX);
+        while (tries.next()) {
+            Base base = new Base(repository, records, branch, head, null);
+            if (!isOutdated.test(base)) {
+                return;
+            }
+            if (base.moveToHead()) {
+                records.settle();
+                return;
+            }
+        }
+        throw contention();
+    }
+
+    static ContentionException contention() {
+        return new ContentionException("others applied the same folder " + TRIES_MAX + " times in a row; try again");
+    }
+
+    private SortedSet<String> names() {
+        SortedSet<String> names = names(HeadRef.PREFIX);
+        names.addAll(names(TagRef.PREFIX));
+        return names;
+    }
+
+    /** Returns the names of the folders that have refs of one kind. */
+    private SortedSet<String> names(String kind) {
+        repository.checkOpen();
+        String prefix = kind + SideRefs.FOLDER;
+        SortedSet<String> names = new TreeSet<>();
+        for (String ref : repository.store().listRefs(prefix).keySet()) {
+            names.add(ref.substring(prefix.length()).split("/", 2)[0]);
+        }
+        return names;
+    }
+}

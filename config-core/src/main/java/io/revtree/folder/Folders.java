@@ -1,0 +1,33 @@
+package io.revtree.folder;
+
+import io.revtree.CommitId;
+import java.util.List;
+
+/** The records that a tree keeps about the folders that were exported from it or applied to it. Thread-safe. */
+public interface Folders {
+
+    /**
+     * Lists the folders.
+     *
+     * @return the folders with records, by name
+     */
+    List<FolderStatus> list();
+
+    /**
+     * Keeps the commit of an export from prunes, until the folder is applied or exported again.
+     *
+     * @param name the name of the folder
+     * @param commit the commit that was exported
+     * @return false in a tree of format version 1, which keeps no records
+     * @throws io.revtree.RevisionNotFoundException if there is no such commit
+     */
+    boolean keepExport(String name, CommitId commit);
+
+    /**
+     * Deletes the records of a folder, so that prunes may drop its commits. Its next base is the commit of its export.
+     *
+     * @param name the name of the folder
+     * @throws io.revtree.FolderException if the folder has no records
+     */
+    void forget(String name);
+}

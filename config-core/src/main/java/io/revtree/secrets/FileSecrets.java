@@ -1,0 +1,69 @@
+package io.revtree.secrets;
+
+import com.google.protobuf.ByteString;
+import io.revtree.SecretException;
+import io.revtree.tree.Tree;
+import io.revtree.walk.NodePair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The check of secrets in files. Files live in Git, so their plain secrets are refused, and not sealed as those of an edit are. */
+public final class FileSecrets {
+
+    private static final int SHOWN_MAX = 100;
+
+    private FileSecrets() {}
+
+    /**
+     * Returns the sealed tree of some files without white space around its sealed texts.
+     *
+     * @param head the tree into which the files are merged
+     * @throws SecretException if the files have plain secrets, or texts of a retired key that the head does not have
+     */
+    public static Tree admit(TreeSecrets secrets, Tree files, Tree head) {
+        Tree trimmed = secrets.replaced(files, secrets.changes(null, files), EditSealer::trimmed);
+        List<SecretValue> values = values(secrets, trimmed);
+        refuse(
+                having(SecretValue.State.PLAIN, values, secrets),
+                "the files have plain secrets",
+                "replace each by the text that revtree seal PATH FIELD prints");
+
+        List<SecretValue> retired = having(SecretValue.State.RETIRED, values, secrets);
+        if (!retired.isEmpty()) {
+            Set<ByteString> stored =
+                    values(secrets, head).stream().map(SecretValue::withContext).collect(Collectors.toSet());
+            refuse(
+                    retired.stream()
+                            .filter(value -> !stored.contains(value.withContext()))
+                            .toList(),
+                    "the files have secrets that are not sealed with the key of the branch",
+                    "export the folder again, or seal the values anew with revtree seal");
+        }
+        return trimmed;
+    }
+
+    private static List<SecretValue> values(TreeSecrets secrets, Tree tree) {
+        List<SecretValue> values = new ArrayList<>();
+        for (NodePair node : secrets.changes(null, tree)) {
+            values.addAll(secrets.in(node.place(), node.after()));
+        }
+        return values;
+    }
+
+    private static List<SecretValue> having(SecretValue.State state, List<SecretValue> values, TreeSecrets secrets) {
+        return values.stream()
+                .filter(value -> value.state(secrets.keyId()) == state)
+                .toList();
+    }
+
+    private static void refuse(List<SecretValue> values, String problem, String remedy) {
+        if (!values.isEmpty()) {
+            String shown =
+                    values.stream().limit(SHOWN_MAX).map(SecretValue::toString).collect(Collectors.joining(", "));
+            String rest = values.size() > SHOWN_MAX ? " and " + (values.size() - SHOWN_MAX) + " more" : "";
+            throw new SecretException(null, problem + " (" + shown + rest + "); " + remedy);
+        }
+    }
+}
