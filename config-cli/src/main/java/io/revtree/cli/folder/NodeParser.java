@@ -196,7 +196,7 @@ final class NodeParser {
                     refuse(
                             file.path(),
                             leaf.pathByPositions().toString(),
-                            leaf.pathByPositions()
+                            leaf.path()
                                     + " is a secret in the clear; replace it with the text that revtree seal prints");
                 }
             });

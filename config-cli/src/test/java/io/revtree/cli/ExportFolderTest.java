@@ -1,0 +1,161 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code export --dir}. */
+class ExportFolderTest {
+
+    private static final String OLT = "devices/olt-1.yaml";
+    private static final String ONU = "devices/onu%2F2.yaml";
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun revtree;
+    private Path config;
+
+    @BeforeEach
+    void createTree() {
+        revtree = new CommandLineRun(folder).initSmall();
+        config = folder.resolve("config");
+    }
+
+    private CommandLineRun.Result export(String... options) {
+        return revtree.run(Stream.concat(Stream.of("export", "--dir", config.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private Map<String, String> files() throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        try (Stream<Path> found = Files.walk(config)) {
+            for (Path file : found.filter(Files::isRegularFile).toList()) {
+                files.put(config.relativize(file).toString(), Files.readString(file));
+            }
+        }
+        return files;
+    }
+
+    @Test
+    void theExampleOfTheManualGivesItsFiles() throws IOException {
+        List<String> example = Files.readAllLines(Path.of("../docs/files.md")).stream()
+                .dropWhile(line -> !line.startsWith("./revtree export --dir config "))
+                .takeWhile(line -> !line.startsWith("#"))
+                .toList();
+        revtree.run(Stream.of(ShownCommand.arguments(example.get(0)))
+                        .map(word -> word.equals("config") ? config.toString() : word)
+                        .toArray(String[]::new))
+                .succeeds();
+        assertThat(files())
+                .containsOnlyKeys(example.stream()
+                        .filter(line -> line.startsWith("config/"))
+                        .map(line -> line.substring("config/".length()).split(" ", 2)[0])
+                        .toList())
+                .containsEntry("devices/olt-1/ports/10.yaml", "port_no: 10\nlabel: b\n");
+        assertThat(files().get("root.yaml")).contains("adapters:", "notes:").doesNotContain("\ndevices:");
+        assertThat(files().get(OLT)).contains("vlan: 5").doesNotContain("ports");
+    }
+
+    @Test
+    void patternsMayNameKeysAndSingleChildrenAndSkipLevels() throws IOException {
+        export("--split", "/health", "--split", "/devices/*/ports/2", "--split", "/devices/none", "--format", "json", "--name", "lab")
+                .prints("2 files written, 0 removed, 0 unchanged");
+        revtree.run("add", "/devices/onu%2F2/ports", "port_no=2").commit();
+        export().prints("1 file written, 0 removed, 2 unchanged");
+        assertThat(files())
+                .containsOnlyKeys("revtree.yaml", "health.json", "devices/olt-1/ports/2.json", "devices/onu%2F2/ports/2.json");
+        assertThat(files().get("revtree.yaml")).contains("name: lab\n");
+    }
+
+    @Test
+    void exportingAgainTouchesOnlyFilesWhoseContentDiffers() throws IOException {
+        export("--split", "/devices/*", "--split", "/adapters/*").succeeds();
+        Files.writeString(config.resolve(OLT), """
+                vlan: 5 # agreed with Faro
+                kind: OLT
+                labels: {site: Faro}
+                ports: [{port_no: 10, label: b}, {port_no: 2}, {port_no: 1, label: a}]
+                """);
+        Files.writeString(config.resolve(ONU), "# mine\r\nkind: ONU\r\nparent_id: olt-1\r\n");
+        Files.writeString(config.resolve("revtree.yaml"), files().get("revtree.yaml") + "# ours\n");
+        revtree.file("config/README.md", "hello");
+        Map<String, String> before = files();
+        revtree.run("set", "/", "name=uncovered").commit();
+        export().prints("0 files written, 0 removed, 3 unchanged");
+        assertThat(files()).isEqualTo(before);
+
+        revtree.run("rm", "/adapters/xgs").commit();
+        String commit = revtree.run("set", "/devices/onu%2F2", "vlan=7").commit();
+        export().prints("1 file written, 1 removed, 1 unchanged");
+        assertThat(files()).containsOnlyKeys("revtree.yaml", "README.md", OLT, ONU).containsEntry(OLT, before.get(OLT));
+        assertThat(files().get(ONU)).startsWith("# mine\r\nid: onu/2\r\n").contains("vlan: 7\r\n");
+        assertThat(files().get("revtree.yaml")).endsWith(commit + "\n# ours\n");
+        assertThat(config.resolve("adapters")).doesNotExist();
+    }
+
+    @Test
+    void anEditThatWasAlsoMadeInTheTreeMovesTheExportedCommit() throws IOException {
+        export("--split", "/devices/*").succeeds();
+        Files.writeString(config.resolve(OLT), files().get(OLT).replace("vlan: 5", "vlan: 6"));
+        String commit = revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        export().prints("0 files written, 0 removed, 2 unchanged");
+        assertThat(files().get("revtree.yaml")).contains(commit);
+    }
+
+    @Test
+    void editsThatWereNotAppliedAreOnlyOverwrittenByForce() throws IOException {
+        export("--split", "/devices/*").succeeds();
+        Map<String, String> exported = files();
+        Files.writeString(config.resolve(OLT), files().get(OLT).replace("vlan: 5", "vlan: 6"));
+        revtree.file("config/devices/new.yaml", "{}");
+        Map<String, String> edited = files();
+        export().fails(1, "edits that were not applied", OLT, "devices/new.yaml", "--force");
+        export("--split", "/adapters/*").fails(1, "edits that were not applied");
+        assertThat(files()).isEqualTo(edited);
+        revtree.file("config/" + ONU, "vlan: [");
+        assertThat(export().err()).contains(ONU + ":1:", "--force");
+        export("--force").prints("2 files written, 1 removed, 0 unchanged");
+        assertThat(files()).isEqualTo(exported);
+    }
+
+    @Test
+    void otherPatternsDivideTheFolderAnew() throws IOException {
+        export("--split", "/devices/*", "--split", "/devices/*/ports/*").succeeds();
+        export("--split", "/devices/*").prints("1 file written, 3 removed, 1 unchanged");
+        assertThat(files()).containsOnlyKeys("revtree.yaml", OLT, ONU);
+    }
+
+    @Test
+    void foreignFilesAndLinksStopAnExportBeforeItWrites() throws IOException {
+        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+        revtree.file("config/compose.yaml", "{}");
+        Files.createSymbolicLink(config.resolve("devices"), elsewhere);
+        assertThat(export("--split", "/devices/*", "--force").err())
+                .contains("compose.yaml: the file matches no pattern", "devices: links", "nothing was exported");
+        assertThat(files()).containsOnlyKeys("compose.yaml");
+        assertThat(elsewhere).isEmptyDirectory();
+    }
+
+    @Test
+    void wrongArgumentsAreExplained() {
+        export().fails(2, "--split");
+        export("--split", "/", "--reveal").fails(2, "--reveal");
+        export("--split", "/", "/devices").fails(2, "instead of a PATH");
+        export("--split", "/", "--name", "a b").fails(2, "--name");
+        export("--split", "/devices/**").fails(1, "/devices/**", "* only for a key");
+        export("--split", "/notes/*").fails(1, "have no keys");
+        export("--split", "/devices").fails(1, "/devices/*");
+        revtree.run("export", "--split", "/").fails(2, "--dir");
+        assertThat(config).doesNotExist();
+    }
+}
