@@ -68,12 +68,23 @@ class ExportFolderTest {
 
     @Test
     void patternsMayNameKeysAndSingleChildrenAndSkipLevels() throws IOException {
-        export("--split", "/health", "--split", "/devices/*/ports/2", "--split", "/devices/none", "--format", "json", "--name", "lab")
+        export(
+                        "--split",
+                        "/health",
+                        "--split",
+                        "/devices/*/ports/2",
+                        "--split",
+                        "/devices/none",
+                        "--format",
+                        "json",
+                        "--name",
+                        "lab")
                 .prints("2 files written, 0 removed, 0 unchanged");
         revtree.run("add", "/devices/onu%2F2/ports", "port_no=2").commit();
         export().prints("1 file written, 0 removed, 2 unchanged");
         assertThat(files())
-                .containsOnlyKeys("revtree.yaml", "health.json", "devices/olt-1/ports/2.json", "devices/onu%2F2/ports/2.json");
+                .containsOnlyKeys(
+                        "revtree.yaml", "health.json", "devices/olt-1/ports/2.json", "devices/onu%2F2/ports/2.json");
         assertThat(files().get("revtree.yaml")).contains("name: lab\n");
     }
 
@@ -97,7 +108,9 @@ class ExportFolderTest {
         revtree.run("rm", "/adapters/xgs").commit();
         String commit = revtree.run("set", "/devices/onu%2F2", "vlan=7").commit();
         export().prints("1 file written, 1 removed, 1 unchanged");
-        assertThat(files()).containsOnlyKeys("revtree.yaml", "README.md", OLT, ONU).containsEntry(OLT, before.get(OLT));
+        assertThat(files())
+                .containsOnlyKeys("revtree.yaml", "README.md", OLT, ONU)
+                .containsEntry(OLT, before.get(OLT));
         assertThat(files().get(ONU)).startsWith("# mine\r\nid: onu/2\r\n").contains("vlan: 7\r\n");
         assertThat(files().get("revtree.yaml")).endsWith(commit + "\n# ours\n");
         assertThat(config.resolve("adapters")).doesNotExist();
@@ -106,7 +119,8 @@ class ExportFolderTest {
     @Test
     void anEditThatWasAlsoMadeInTheTreeMovesTheExportedCommit() throws IOException {
         export("--split", "/devices/*").succeeds();
-        Files.writeString(config.resolve(OLT), files().get(OLT).replace("vlan: 5", "vlan: 6"));
+        Files.writeString(
+                config.resolve(OLT), Files.readString(config.resolve(OLT)).replace("vlan: 5", "vlan: 6"));
         String commit = revtree.run("set", "/devices/olt-1", "vlan=6").commit();
         export().prints("0 files written, 0 removed, 2 unchanged");
         assertThat(files().get("revtree.yaml")).contains(commit);
@@ -116,7 +130,8 @@ class ExportFolderTest {
     void editsThatWereNotAppliedAreOnlyOverwrittenByForce() throws IOException {
         export("--split", "/devices/*").succeeds();
         Map<String, String> exported = files();
-        Files.writeString(config.resolve(OLT), files().get(OLT).replace("vlan: 5", "vlan: 6"));
+        Files.writeString(
+                config.resolve(OLT), Files.readString(config.resolve(OLT)).replace("vlan: 5", "vlan: 6"));
         revtree.file("config/devices/new.yaml", "{}");
         Map<String, String> edited = files();
         export().fails(1, "edits that were not applied", OLT, "devices/new.yaml", "--force");

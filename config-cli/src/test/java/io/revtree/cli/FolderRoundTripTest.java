@@ -50,14 +50,61 @@ class FolderRoundTripTest {
             """;
 
     private static final List<String> KEYS = List.of(
-            "", "a", "A", "ab", "aB", "Ab", "AB", "a.yaml", "a.YAML", "a.json", ".", "..", ".git", "a.", "a ", " ",
-            "CON", "con", "nul.txt", "a/b", "a\\b", "../up", "a,b", "*", "%", "%41", "a:b", "é", "e\u0301", "É", "😀",
-            "a\nb", "\0", "~", "#a#", "no", "007", "README.md", "revtree", "k".repeat(79), "K".repeat(79),
-            "k".repeat(81), "ü".repeat(2_000));
+            "",
+            "a",
+            "A",
+            "ab",
+            "aB",
+            "Ab",
+            "AB",
+            "a.yaml",
+            "a.YAML",
+            "a.json",
+            ".",
+            "..",
+            ".git",
+            "a.",
+            "a ",
+            " ",
+            "CON",
+            "con",
+            "nul.txt",
+            "a/b",
+            "a\\b",
+            "../up",
+            "a,b",
+            "*",
+            "%",
+            "%41",
+            "a:b",
+            "é",
+            "e\u0301",
+            "É",
+            "😀",
+            "a\nb",
+            "\0",
+            "~",
+            "#a#",
+            "no",
+            "007",
+            "README.md",
+            "revtree",
+            "k".repeat(79),
+            "K".repeat(79),
+            "k".repeat(81),
+            "ü".repeat(2_000));
 
     private static final List<String> PATTERNS = List.of(
-            "/", "/sites/*", "/sites/*/links/*", "/sites/*/parts/*", "/sites/a", "/sites/A/parts/*", "/root",
-            "/revtree", "/root/links/*", "/sites/*/parts/a%2Fb");
+            "/",
+            "/sites/*",
+            "/sites/*/links/*",
+            "/sites/*/parts/*",
+            "/sites/a",
+            "/sites/A/parts/*",
+            "/root",
+            "/revtree",
+            "/root/links/*",
+            "/sites/*/parts/a%2Fb");
 
     private final long seed = Long.getLong("revtree.seed", 1);
     private final Random random = new Random(seed);
@@ -65,7 +112,12 @@ class FolderRoundTripTest {
     @Test
     void exportAndApplyChangeNothing(@TempDir Path folder) throws IOException {
         CommandLineRun revtree = new CommandLineRun(folder);
-        revtree.run("init", "--root", "odd.Top", "--schema", revtree.file("odd.proto", PROTO).toString())
+        revtree.run(
+                        "init",
+                        "--root",
+                        "odd.Top",
+                        "--schema",
+                        revtree.file("odd.proto", PROTO).toString())
                 .commit();
         for (int round = 0; round < Integer.getInteger("revtree.folders.rounds", 3); round++) {
             String config = folder.resolve("config" + round).toString();
@@ -76,12 +128,16 @@ class FolderRoundTripTest {
             for (int again = 0; again < 2; again++) {
                 String head = revtree.runWith(tree().toString(), "import", "-").commit();
                 String how = "seed " + seed + ", " + export;
-                assertThat(revtree.run(export.toArray(String[]::new)).err()).as(how).isEmpty();
+                assertThat(revtree.run(export.toArray(String[]::new)).err())
+                        .as(how)
+                        .isEmpty();
                 // With --exact, any difference between the files and the tree is a change.
                 var applied = revtree.run("apply", config, "--exact", "--prune", "--allow-empty");
                 assertThat(applied.code()).as("%s: %s", how, applied).isZero();
                 assertThat(revtree.run("diff", head, "main").out()).as(how).isEmpty();
-                assertThat(revtree.run("export", "--dir", config).out()).as(how).startsWith("0 files written, 0 removed");
+                assertThat(revtree.run("export", "--dir", config).out())
+                        .as(how)
+                        .startsWith("0 files written, 0 removed");
                 try (Stream<Path> files = Files.walk(Path.of(config))) {
                     assertThat(files.map(file -> file.toString().toLowerCase(Locale.ROOT)))
                             .as(how)

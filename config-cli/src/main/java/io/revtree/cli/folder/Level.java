@@ -40,6 +40,8 @@ final class Level {
     /** The level of all other keys; null if no pattern has a wildcard here. */
     final @Nullable Level others;
 
+    private final List<FieldDescriptor> keyFields;
+
     /** @param rests the segments of the patterns that lead here, from here on */
     private Level(
             NodeType type,
@@ -51,6 +53,11 @@ final class Level {
         this.descriptor = descriptor;
         this.field = field;
         this.isContainer = isContainer;
+        this.keyFields = field == null
+                ? List.of()
+                : field.key().fieldNames().stream()
+                        .map(descriptor::findFieldByName)
+                        .toList();
         this.isFile = rests.contains(List.<String>of());
         for (List<String> rest : rests) {
             if (!rest.isEmpty() && !rest.get(0).equals(ANY)) {
@@ -97,11 +104,7 @@ final class Level {
 
     /** Returns the fields that have the key of a child at this level; none for the root and for a single child. */
     List<FieldDescriptor> keyFields() {
-        return field == null
-                ? List.of()
-                : field.key().fieldNames().stream()
-                        .map(descriptor::findFieldByName)
-                        .toList();
+        return keyFields;
     }
 
     /** Returns whether a file has the content of a node at this level. It may list children with keys in any order. */
@@ -133,6 +136,11 @@ final class Level {
     /** Returns the key of a child at this level, as a path has it. */
     String keyOf(Message child) {
         ChildField container = Objects.requireNonNull(field);
-        return container.key().format(SchemaPlace.keyOf(container, child, 0, container.name()));
+        Message.Builder key = child.newBuilderForType(); // encoding all of the child would cost by its size
+        for (FieldDescriptor part : keyFields) {
+            FieldDescriptor own = child.getDescriptorForType().findFieldByNumber(part.getNumber());
+            key.setField(own, child.getField(own));
+        }
+        return container.key().format(SchemaPlace.keyOf(container, key.buildPartial(), 0, container.name()));
     }
 }

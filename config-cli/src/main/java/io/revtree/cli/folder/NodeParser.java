@@ -3,6 +3,7 @@ package io.revtree.cli.folder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
@@ -18,11 +19,15 @@ import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonCodec;
 import io.revtree.json.JsonSource;
 import io.revtree.json.ValuePositions;
+import io.revtree.schema.ChildField;
+import io.revtree.schema.NodeType;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SchemaPlace;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import io.revtree.value.ShortSecrets;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -59,7 +64,10 @@ final class NodeParser {
             Message node = codec.readWhole(text, level.descriptor);
             Checks checks = new Checks(file, text, node, faults);
             checks.checkKey();
-            new ChildKeys(new Json(codec), new SchemaPlace(level.type, level.field), file.path(), text).checkNode(node);
+            if (repeatsKey(level.type, node)) {
+                new ChildKeys(new Json(codec), new SchemaPlace(level.type, level.field), file.path(), text)
+                        .checkNode(node);
+            }
             if (!level.named.isEmpty()) {
                 checks.checkChildren();
             }
@@ -73,6 +81,34 @@ final class NodeParser {
             faults.add(shown, String.valueOf(e.getMessage()));
         }
         return null;
+    }
+
+    /** Returns whether two children in one container below a node have the same key. It is much cheaper than finding their lines. */
+    private static boolean repeatsKey(NodeType type, Message node) {
+        for (ChildField child : type.children()) {
+            FieldDescriptor field = node.getDescriptorForType().findFieldByNumber(child.number());
+            if (!child.isContainer()) {
+                if (node.hasField(field) && repeatsKey(child.type(), (Message) node.getField(field))) {
+                    return true;
+                }
+                continue;
+            }
+            int count = node.getRepeatedFieldCount(field);
+            List<String> names = count < 2 ? List.of() : child.key().fieldNames();
+            Set<List<Object>> keys = new HashSet<>();
+            for (int i = 0; i < count; i++) {
+                Message element = (Message) node.getRepeatedField(field, i);
+                List<Object> key = new ArrayList<>(names.size());
+                for (String name : names) {
+                    Object part = element.getField(field.getMessageType().findFieldByName(name));
+                    key.add(part instanceof EnumValueDescriptor named ? named.getNumber() : part);
+                }
+                if ((!names.isEmpty() && !keys.add(key)) || repeatsKey(child.type(), element)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns the map from a file's node, as {@link #parse} has returned it, to the lines of the file. */

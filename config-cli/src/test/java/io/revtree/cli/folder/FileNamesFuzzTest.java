@@ -13,8 +13,29 @@ import org.junit.jupiter.api.Test;
 class FileNamesFuzzTest {
 
     private static final List<String> PIECES = List.of(
-            "a", "A", ".", " ", "%", "%41", "%ff", "/", "\\", ",", "*", ":", "~", "con", "LPT1", ".yaml", ".JSON",
-            "é", "e\u0301", "\u017f", "\0", "😀", "x".repeat(39));
+            "a",
+            "A",
+            ".",
+            " ",
+            "%",
+            "%41",
+            "%ff",
+            "/",
+            "\\",
+            ",",
+            "*",
+            ":",
+            "~",
+            "con",
+            "LPT1",
+            ".yaml",
+            ".JSON",
+            "é",
+            "e\u0301",
+            "\u017f",
+            "\0",
+            "😀",
+            "x".repeat(39));
 
     @FuzzTest
     void aKeyHasPortableNamesAndANameHasAtMostOneKey(byte[] input) {

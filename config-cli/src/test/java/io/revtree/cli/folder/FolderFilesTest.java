@@ -1,12 +1,12 @@
 package io.revtree.cli.folder;
 
-import io.revtree.examples.access.Network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.examples.access.Network;
 import io.revtree.json.JsonCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,7 +72,10 @@ class FolderFilesTest {
     }
 
     private List<String> printed() {
-        List<String> lines = err.toString(StandardCharsets.UTF_8).replace(folder + "/", "").lines().toList();
+        List<String> lines = err.toString(StandardCharsets.UTF_8)
+                .replace(folder + "/", "")
+                .lines()
+                .toList();
         err.reset();
         return lines;
     }
@@ -81,7 +84,10 @@ class FolderFilesTest {
         assertThatThrownBy(this::read)
                 .isInstanceOf(CommandFault.class)
                 .hasMessageStartingWith(folder + " has " + beginnings.length + " error");
-        assertThat(printed()).zipSatisfy(List.of(beginnings), (line, beginning) -> assertThat(line).startsWith(beginning));
+        assertThat(printed())
+                .zipSatisfy(
+                        List.of(beginnings),
+                        (line, beginning) -> assertThat(line).startsWith(beginning));
     }
 
     @Test
@@ -107,14 +113,23 @@ class FolderFilesTest {
         write("devices/b.json", "{\"vlan\": 2}\r\n".getBytes(StandardCharsets.UTF_16));
         Files.writeString(Path.of(URI.create(folder.toUri() + "devices/Mu%CC%88nchen.yaml")), "id: München");
         assertThat(nodes())
-                .containsExactly("/devices/München {id:München}", "/devices/a {id:a,vlan:1}", "/devices/b {id:b,vlan:2}");
+                .containsExactly(
+                        "/devices/München {id:München}", "/devices/a {id:a,vlan:1}", "/devices/b {id:b,vlan:2}");
     }
 
     @Test
     void documentationAndLitterAreIgnored() throws IOException {
         for (String name : List.of(
-                "Makefile", ".git/config.json", ".gitlab-ci.yml", "devices/README.md", "devices/a.yaml~",
-                "devices/#a.yaml#", "devices/.a.yaml.swp", "devices/a.yaml.orig", "devices/Thumbs.db", "img/a.png")) {
+                "Makefile",
+                ".git/config.json",
+                ".gitlab-ci.yml",
+                "devices/README.md",
+                "devices/a.yaml~",
+                "devices/#a.yaml#",
+                "devices/.a.yaml.swp",
+                "devices/a.yaml.orig",
+                "devices/Thumbs.db",
+                "img/a.png")) {
             write(name, "\0");
         }
         Files.createSymbolicLink(folder.resolve("devices/.#a.yaml"), Path.of("anna@host.1"));
@@ -156,11 +171,17 @@ class FolderFilesTest {
     void aPlainSecretIsRefusedAndNeverQuoted() throws IOException {
         patterns("/");
         write("root.yaml", "devices:\n- id: a\n  snmp_community: hunter2");
-        assertErrors("root.yaml:3:19: devices[0].snmp_community is a secret in the clear; replace it with the text that revtree seal");
-        for (String slip : List.of("snmp_community: *hunter2", "snmp_community: [hunter2]", "snmp_comunity hunter2: x")) {
+        assertErrors(
+                "root.yaml:3:19: devices[0].snmp_community is a secret in the clear; replace it with the text that revtree seal");
+        for (String slip :
+                List.of("snmp_community: *hunter2", "snmp_community: [hunter2]", "snmp_comunity hunter2: x")) {
             write("root.yaml", "devices:\n- " + slip);
             assertThatThrownBy(this::read).isInstanceOf(CommandFault.class);
-            assertThat(printed()).singleElement().asString().startsWith("root.yaml:2:").doesNotContain("hunter2");
+            assertThat(printed())
+                    .singleElement()
+                    .asString()
+                    .startsWith("root.yaml:2:")
+                    .doesNotContain("hunter2");
         }
     }
 

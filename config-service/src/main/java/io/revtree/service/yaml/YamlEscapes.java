@@ -30,6 +30,9 @@ final class YamlEscapes {
 
     /** Returns a text with the same value and without these escapes. All values begin at the same positions. */
     static String resolve(String text) {
+        if (text.indexOf('\\') < 0) {
+            return text;
+        }
         String masked = SEPARATOR.matcher(text).replaceAll("\\\\N").replace(TAB, "\\ ");
         return masked.equals(text) ? text : new YamlEscapes(text).resolve(new YamlEvents(masked));
     }

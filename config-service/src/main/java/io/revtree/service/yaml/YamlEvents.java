@@ -31,6 +31,9 @@ final class YamlEvents {
 
     private static final int BUFFER_MIN = 1024;
 
+    /** Building settings is a large part of parsing a short text, and a folder has thousands of those. */
+    private static final LoadSettings FOR_SHORT_TEXTS = settings(BUFFER_MIN);
+
     private static final char NO_BREAK_SPACE = '\u00a0';
 
     /** The beginnings of the parser's problems that name only tokens of the syntax. */
@@ -49,14 +52,19 @@ final class YamlEvents {
     private int depth;
 
     YamlEvents(String text) {
-        LoadSettings settings = LoadSettings.builder()
-                .setCodePointLimit(Integer.MAX_VALUE)
-                .setBufferSize(Math.max(BUFFER_MIN, text.length() / BUFFER_FILLS))
-                .setVersionFunction(version -> version)
-                .build();
+        int buffer = text.length() / BUFFER_FILLS;
+        LoadSettings settings = buffer <= BUFFER_MIN ? FOR_SHORT_TEXTS : settings(buffer);
         this.text = text;
         this.reader = new StreamReader(settings, text);
         this.events = new ParserImpl(settings, reader);
+    }
+
+    private static LoadSettings settings(int buffer) {
+        return LoadSettings.builder()
+                .setCodePointLimit(Integer.MAX_VALUE)
+                .setBufferSize(buffer)
+                .setVersionFunction(version -> version)
+                .build();
     }
 
     /** Returns where an event begins, for an error message. */
