@@ -112,7 +112,7 @@ class ExportFolderTest {
                 .containsOnlyKeys("revtree.yaml", "README.md", OLT, ONU)
                 .containsEntry(OLT, before.get(OLT));
         assertThat(files().get(ONU)).startsWith("# mine\r\nid: onu/2\r\n").contains("vlan: 7\r\n");
-        assertThat(files().get("revtree.yaml")).endsWith(commit + "\n# ours\n");
+        assertThat(files().get("revtree.yaml")).contains(commit).endsWith("# ours\n");
         assertThat(config.resolve("adapters")).doesNotExist();
     }
 
@@ -141,6 +141,49 @@ class ExportFolderTest {
         assertThat(export().err()).contains(ONU + ":1:", "--force");
         export("--force").prints("2 files written, 1 removed, 0 unchanged");
         assertThat(files()).isEqualTo(exported);
+    }
+
+    @Test
+    void anExportAfterAnApplyLeavesGitCleanAndTakesLaterHotfixes() throws IOException {
+        export("--split", "/devices/*").succeeds();
+        Files.writeString(
+                config.resolve(OLT), Files.readString(config.resolve(OLT)).replace("vlan: 5", "vlan: 6"));
+        assertThat(revtree.run("apply", config.toString()).code()).isZero();
+        Map<String, String> applied = files();
+        export().succeeds();
+        assertThat(files()).isEqualTo(applied);
+        for (String hotfix : List.of("7", "8")) {
+            revtree.run("set", "/devices/olt-1", "vlan=" + hotfix).commit();
+            export().prints("1 file written, 0 removed, 1 unchanged");
+            assertThat(files().get(OLT)).contains("vlan: " + hotfix);
+        }
+    }
+
+    @Test
+    void theNodesOfAPatternThatIsAddedByHandAreNotRemovedButExported() throws IOException {
+        export("--split", "/devices/*").succeeds();
+        Path manifest = config.resolve("revtree.yaml");
+        Files.writeString(
+                manifest, Files.readString(manifest).replace("\npatterns:\n", "\npatterns:\n- /adapters/*\n"));
+        assertThat(revtree.run("plan", config.toString(), "--prune", "--allow-empty", "--exit-code")
+                        .code())
+                .isZero();
+        export().prints("1 file written, 0 removed, 2 unchanged");
+        assertThat(manifest).content().contains("exported_patterns:\n- /adapters/*\n");
+    }
+
+    @Test
+    void aReaderAtAServerExportsAgain() throws IOException {
+        try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
+            revtree = served.client().with("REVTREE_TOKEN", served.reader());
+            export("--split", "/devices/*").succeeds();
+            served.client().run("set", "/devices/olt-1", "vlan=6").commit();
+            export().prints("1 file written, 0 removed, 1 unchanged");
+            Map<String, String> exported = files();
+            served.client().run("set", "/", "name=uncovered").commit();
+            export().prints("0 files written, 0 removed, 2 unchanged");
+            assertThat(files()).isEqualTo(exported);
+        }
     }
 
     @Test

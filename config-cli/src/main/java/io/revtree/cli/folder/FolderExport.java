@@ -104,7 +104,8 @@ public final class FolderExport {
         List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
         Layout layout = new Layout(state.schema(), patterns, old == null ? List.of() : old.longKeys());
         Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, terminal);
-        Manifest unexported = new Manifest(name, layout.patterns.patterns(), null, List.of());
+        List<String> canonical = layout.patterns.patterns();
+        Manifest unexported = new Manifest(name, canonical, null, canonical, List.of());
         List<String> gone = new ArrayList<>();
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
         FolderFaults unreadable = new FolderFaults();
@@ -137,7 +138,7 @@ public final class FolderExport {
                 refuseEdits(FolderFiles.of(folder, state.schema(), terminal, remedy));
             }
         }
-        boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files, layout, wanted);
+        boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files);
 
         // Write the manifest last: its commit must never be ahead of the files.
         FolderWriter writer = new FolderWriter(directory, folder);
@@ -145,7 +146,15 @@ public final class FolderExport {
         Map<ConfigPath, String> names = write(writer, kept, due);
         String commit =
                 keepsCommit && old != null ? old.commit() : state.commit().id().toString();
-        writeManifest(writer, new Manifest(name, unexported.patterns(), commit, longKeys(names)), isSameFolder);
+        writeManifest(
+                writer,
+                new Manifest(
+                        name,
+                        canonical,
+                        commit,
+                        keepsCommit && old != null ? old.exportedPatterns() : canonical,
+                        longKeys(names)),
+                isSameFolder);
         return new Result(name, due.size(), gone.size(), unchanged, !keepsCommit);
     }
 
@@ -211,17 +220,16 @@ public final class FolderExport {
         }
     }
 
-    /** Returns whether files that equal the tree have a base for later merges, so that a newer commit would only make Git dirty. */
-    private boolean hasBase(FolderFiles files, Layout layout, Map<ConfigPath, Message> wanted) {
-        String commit = files.manifest().commit();
-        if (state.commit().id().toString().equals(commit)) {
+    /** Returns whether files that equal the tree equal their base too, so that a newer commit would only make Git dirty. */
+    private boolean hasBase(FolderFiles files) {
+        Manifest manifest = files.manifest();
+        if (state.commit().id().toString().equals(manifest.commit())
+                && manifest.exportedPatterns().equals(manifest.patterns())) {
             return true;
         }
         try {
-            FolderReport.Base base = plan(files).report().base();
-            return base == FolderReport.Base.APPLIED
-                    || (base == FolderReport.Base.EXPORTED
-                            && TreeFiles.read(tree.at(commit), layout, terminal).equals(wanted));
+            FolderReport report = plan(files).report();
+            return report.base() != FolderReport.Base.NONE && !report.isEdited();
         } catch (ConfigException e) {
             return false; // the new commit is a right base in any case
         }
@@ -232,7 +240,7 @@ public final class FolderExport {
         return tree.head()
                 .apply(
                         files.folder(),
-                        new ApplyOptions(false, false, false),
+                        ApplyOptions.STANDARD,
                         new WriteOptions(null, true, null, Choices.NONE, 1_000, null),
                         counter::reach);
     }
@@ -290,7 +298,11 @@ public final class FolderExport {
 
     private void writeManifest(FolderWriter writer, Manifest manifest, boolean isSameFolder) {
         String before = folder.texts().get(Manifest.FILE);
-        if (old != null && before != null && isSameFolder && old.longKeys().equals(manifest.longKeys())) {
+        if (old != null
+                && before != null
+                && isSameFolder
+                && old.longKeys().equals(manifest.longKeys())
+                && old.exportedPatterns().equals(manifest.exportedPatterns())) {
             if (Objects.equals(old.commit(), manifest.commit())) {
                 return;
             }

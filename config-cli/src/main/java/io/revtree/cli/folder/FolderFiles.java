@@ -109,7 +109,12 @@ public final class FolderFiles {
     /** Returns the folder as the service takes it. */
     public Folder folder() {
         String commit = manifest.commit();
-        return new Folder(manifest.name(), manifest.patterns(), commit == null ? null : CommitId.parse(commit), nodes);
+        return new Folder(
+                manifest.name(),
+                manifest.patterns(),
+                commit == null ? null : CommitId.parse(commit),
+                nodes,
+                manifest.exportedPatterns());
     }
 
     /** Returns the message of each file, with its key, by the canonical path of its node, in the order of the files' names. */

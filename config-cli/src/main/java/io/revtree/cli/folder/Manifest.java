@@ -23,15 +23,20 @@ import org.jspecify.annotations.Nullable;
  * @param name the name under which the tree remembers what the folder has applied
  * @param patterns the nodes that have files of their own
  * @param commit the id of the commit that was exported; null in a folder that was written by hand
+ * @param exportedPatterns the patterns of that export. The folder never had the nodes of a pattern that was added later
  * @param longKeys the keys, as paths have them, that are too long for the name of a file
  */
 public record Manifest(
-        String name, List<String> patterns, @Nullable String commit, List<String> longKeys) {
+        String name,
+        List<String> patterns,
+        @Nullable String commit,
+        List<String> exportedPatterns,
+        List<String> longKeys) {
 
     /** The name of the file. */
     public static final String FILE = "revtree.yaml";
 
-    private static final List<String> KEYS = List.of("name", "patterns", "commit", "long_keys");
+    private static final List<String> KEYS = List.of("name", "patterns", "commit", "exported_patterns", "long_keys");
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{64}");
     static final String HEADER =
             "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
@@ -76,6 +81,10 @@ public record Manifest(
                 && (commit == null || !COMMIT.matcher(commit).matches())) {
             refuse.accept("commit", "the commit is not a whole id of 64 digits; restore the line, or remove it");
         }
+        List<String> exported = members.has("exported_patterns") ? texts(members.get("exported_patterns")) : patterns;
+        if (members.has("exported_patterns") && (exported == null || exported.isEmpty())) {
+            refuse.accept("exported_patterns", "exported_patterns is not a list of patterns; restore it");
+        }
         List<String> longKeys = texts(members.get("long_keys"));
         if (longKeys == null) {
             refuse.accept("long_keys", "long_keys is not a list of keys; restore it");
@@ -85,6 +94,7 @@ public record Manifest(
                         Objects.requireNonNull(name),
                         Objects.requireNonNull(patterns),
                         commit,
+                        Objects.requireNonNull(exported),
                         Objects.requireNonNull(longKeys))
                 : null;
     }
@@ -113,6 +123,7 @@ public record Manifest(
         members.add("patterns", list(patterns));
         if (commit != null) {
             members.addProperty("commit", commit);
+            members.add("exported_patterns", list(exportedPatterns));
         }
         if (!longKeys.isEmpty()) {
             members.add("long_keys", list(longKeys));
