@@ -3,9 +3,13 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.DeadlineStatus.State;
 import io.revtree.store.KvStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -54,6 +58,23 @@ class ConfirmedCommitsTest extends WaitingCommits {
 
         commits.await();
         assertThat(version()).isEmpty();
+    }
+
+    @Test
+    void theExampleOfTheManualConfirmsItsCommit() throws IOException {
+        CommitOptions careful = CommitOptions.standard().confirmWithin(Duration.ofMinutes(10));
+        root.with(careful).setField("/adapters/0", "version", "2.0");
+
+        Confirmations confirmations = root.confirmations();
+        DeadlineStatus waiting = confirmations.unconfirmed().get(0);
+        confirmations.confirm(waiting.commit().toString());
+
+        assertThat(bob().status("main").state()).isEqualTo(State.CONFIRMED);
+        String example = Files.readString(Path.of("../docs/confirming.md"))
+                .split("## Library", -1)[1]
+                .split("```(java)?", -1)[1];
+        assertThat(Files.readString(Path.of("src/test/java/io/revtree/ConfirmedCommitsTest.java")))
+                .containsIgnoringWhitespaces(example);
     }
 
     @Test

@@ -224,6 +224,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     LeafDiffs.goals(),
                     RuledCommits.goals(),
                     SealedImports.goals(),
+                    TakenBackCommits.goals(),
                     RedisReconcilers.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),

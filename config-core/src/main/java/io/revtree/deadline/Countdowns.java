@@ -33,14 +33,20 @@ final class Countdowns {
         sightings.put(transaction, new Sighting(SystemCalls.nanoTime(), 0));
     }
 
-    /** Notes that a look, which began at a moment, has found these commits waiting, and no others. */
-    synchronized void looked(long beganNanos, Set<String> waiting) {
-        waiting.forEach(this::sighting);
+    /** Notes a look of the keeper. A commit that it did not find has arrived after the look began. */
+    synchronized void looked(Round round) {
+        Round.transactions(round.landed()).forEach(this::sighting);
+        forgetOthers(round);
+        hasLooked = true;
+        lookedNanos = round.beganNanos();
+    }
+
+    /** Forgets the commits that were seen before a round, and do not wait in it. */
+    synchronized void forgetOthers(Round round) {
+        Set<String> waiting = Round.transactions(round.landed());
         sightings
                 .entrySet()
-                .removeIf(each -> !waiting.contains(each.getKey()) && each.getValue().nanos - beganNanos < 0);
-        hasLooked = true;
-        lookedNanos = beganNanos;
+                .removeIf(each -> !waiting.contains(each.getKey()) && each.getValue().nanos - round.beganNanos() < 0);
     }
 
     /** Returns the time for which a landed commit has waited. */

@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -112,24 +111,32 @@ final class DeadlineRecords {
     /**
      * Changes a record in one transaction, unless it is gone or is that of another attempt.
      *
-     * @param change returns null to remove the record; it may get its own result again, after a lost answer of the store
+     * @param change may get its own result again, after a lost answer of the store
      * @return the record afterwards; null if there is none for this attempt
      */
     @Nullable
-    Entry change(Entry entry, Function<Entry, @Nullable Entry> change) {
+    Entry change(Entry entry, UnaryOperator<Entry> change) {
         Tree after = side().commitIfExists(tree -> changed(tree, entry, change), () -> false);
         return after == null ? null : find(after, entry);
     }
 
-    private static Tree changed(Tree tree, Entry entry, Function<Entry, @Nullable Entry> change) {
+    /** Removes the record of an attempt that can no longer land, unless it is that of a later attempt by now. */
+    void lapse(Entry entry) {
+        Tree unused = side().commitIfExists(
+                        tree -> {
+                            Entry old = find(tree, entry);
+                            return old == null || hasEnded(old) ? tree : tree.remove(path(old));
+                        },
+                        () -> false);
+    }
+
+    private static Tree changed(Tree tree, Entry entry, UnaryOperator<Entry> change) {
         Entry old = find(tree, entry);
         if (old == null) {
             return tree;
         }
         Entry next = change.apply(old);
-        if (next == null) {
-            return tree.remove(path(old));
-        }
+
         return hasEnded(next) && !hasEnded(old) ? ended(tree, next) : tree.put(path(next), next, false);
     }
 

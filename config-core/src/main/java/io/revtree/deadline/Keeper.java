@@ -89,7 +89,7 @@ final class Keeper {
      * @param isKept selects the records to work on
      */
     List<Entry> settle(Round round, Predicate<Entry> isKept, List<RuntimeException> faults) {
-        round.lapsed().forEach(entry -> records.change(entry, old -> DeadlineRecords.hasEnded(old) ? old : null));
+        round.lapsed().forEach(records::lapse);
         List<Entry> ended = new ArrayList<>();
         for (Entry entry : round.landed()) {
             try {
@@ -188,7 +188,7 @@ final class Keeper {
         private long round() {
             Round round = Round.read(repository, records);
             long now = round.beganNanos();
-            countdowns.looked(now, Round.transactions(round.landed()));
+            countdowns.looked(round);
 
             boolean retries = now - retriedNanos >= RETRY_NANOS;
             retriedNanos = retries ? now : retriedNanos;

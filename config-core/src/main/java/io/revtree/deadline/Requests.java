@@ -118,8 +118,12 @@ final class Requests implements Confirmations {
         Entry entry = find(revision);
         Entry decided = present(entry, settler.takeBack(entry, "rolled back by " + caller));
         if (decided.getState() == State.TAKING_BACK) {
-            keeper.adopt(decided.getTransaction()); // in case this try fails
-            decided = present(entry, settler.carryOut(decided));
+            try {
+                decided = present(entry, settler.carryOut(decided));
+            } catch (RuntimeException e) {
+                keeper.adopt(entry.getTransaction());
+                throw e;
+            }
         }
         if (decided.getState() != State.TAKEN_BACK) {
             throw lost(decided, "taken back");
@@ -158,7 +162,9 @@ final class Requests implements Confirmations {
 
     private Round round() {
         repository.checkOpen();
-        return Round.read(repository, records);
+        Round round = Round.read(repository, records);
+        countdowns.forgetOthers(round);
+        return round;
     }
 
     private Entry find(@Nullable String revision) {

@@ -30,6 +30,7 @@ import io.revtree.Violation;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -85,6 +86,31 @@ class HistoryTest {
         assertThat(conflict.conflicts()).isNotEmpty().asString().doesNotContain(PLAIN);
         assertThat(old.get("/", -1).toString()).doesNotContain(PLAIN);
         assertThat(revealed(fleets.keyHolder(), "/devices/c")).isEqualTo(PLAIN);
+    }
+
+    @Test
+    void aWaitingCommitIsTakenBackAcrossAMarkingAndANewKeyWithoutTheKey() {
+        ConfigRoot root = fleets.createUnmarked();
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))).transactVoid(edit -> {
+            edit.setField(A, "password", "first");
+            edit.add("/devices", everywhere("c", PLAIN));
+        });
+        String first = root.head().commit().id().toString();
+        fleets.with(fleets.marked(), false).upgradeSchema("mark");
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))).setField(B, "password", "second");
+        String second = root.head().commit().id().toString();
+        fleets.rekey();
+
+        ConfigRoot keeper = fleets.writer();
+        keeper.confirmations().rollback(first);
+        keeper.confirmations().rollback(second);
+
+        assertThat(keeper.keys("/devices")).containsExactly("a", "b");
+        assertThat(keeper.get("/", -1).toString()).doesNotContain(PLAIN);
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN + "-a");
+        assertThat(revealed(fleets.keyHolder(), B)).isEqualTo(PLAIN + "-b");
+        assertThat(keeper.log().limit(2))
+                .allMatch(commit -> commit.message().lines().count() == 1);
     }
 
     @Test
