@@ -163,8 +163,8 @@ class ProgressTest extends Campuses {
 
     @Test
     void aTargetThatBeginsToReadAfterACommitDoesNotDoomIt() {
-        CommitObject commit = mtu(9000);
         vlan("s2", 2);
+        CommitObject commit = mtu(9000);
 
         refuse(begin("s2", OFFICE));
 
