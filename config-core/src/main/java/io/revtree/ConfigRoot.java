@@ -662,7 +662,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
         parts.folders().settle();
-        return housekeeping().prune(retention, progress);
+        Housekeeping housekeeping = housekeeping();
+        parts.deadlines().releaseHistory();
+        return housekeeping.prune(retention, progress);
     }
 
     /**

@@ -252,6 +252,16 @@ class ConfirmedCommitsTest extends WaitingCommits {
     }
 
     @Test
+    void aPruneReleasesTheHistoryOfARecordThatHasLapsed() {
+        Sample.set(root.branch("next", "main").with(ANNA), "0", "2");
+        root.close();
+        other.deleteBranch("next", Duration.ZERO);
+        Sample.set(other, "1", "2");
+
+        assertThat(other.prune(NEWEST).kept()).isEqualTo(1);
+    }
+
+    @Test
     void aCommitThatLosesTheHeadIsRecordedAnew() {
         before("/adapters/0", ChangeKind.UPDATE, change -> {
             if (calls.isEmpty()) {

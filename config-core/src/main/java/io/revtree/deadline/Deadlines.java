@@ -47,6 +47,14 @@ public final class Deadlines {
         return keeper.keepAll();
     }
 
+    /** Releases the history that is held for commits which never landed or have ended, so that a prune can drop it. */
+    public void releaseHistory() {
+        if (records.holdsAny()) {
+            Round.read(repository, records).lapsed().forEach(records::lapse);
+            records.releaseTags();
+        }
+    }
+
     /** Removes recorded errors after a change of the schema, which may have made secrets of values in them. A failure is only logged. */
     public void followSchema() {
         try {

@@ -109,9 +109,11 @@ public final class Ledgers implements Reconcilers {
                 follow(branch, name);
             }
         } catch (RuntimeException e) {
-            LOG.warn(
-                    "The records of reconcilers, with any old secrets, stay as they are until they run: {}",
-                    e.toString());
+            if (!repository.isClosed()) {
+                LOG.warn(
+                        "The records of reconcilers, with any old secrets, stay as they are until they run: {}",
+                        e.toString());
+            }
         }
     }
 
