@@ -13,9 +13,11 @@ import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -238,6 +240,47 @@ class ConfirmingTest {
                     .out()
                     .strip();
             ended(client.run("unconfirmed", "--wait", goes), 1, "was taken back", "not confirmed within 1s");
+        }
+    }
+
+    @Test
+    void eachKindOfCommitGetsItsDeadline() throws IOException {
+        try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
+            CommandLineRun client = served.client().with("EDITOR", "sed -i s/Faro/Porto/");
+            client.run("branch", "other").succeeds();
+            client.run("set", OLT, "vlan=7", "--branch", "other").commit();
+            String file = client.file("olt.json", "{\"id\": \"olt-1\"}").toString();
+            for (List<String> words : List.of(
+                    List.of("edit", OLT),
+                    List.of("import", file, OLT),
+                    List.of("mv", OLT, "/devices/olt-2"),
+                    List.of("undo", OLT),
+                    List.of("cherry-pick", "other"))) {
+                List<String> command = new ArrayList<>(words);
+                command.add("--confirm-within=10m");
+                ended(client.run(command.toArray(String[]::new)), 0, "the server keeps the deadline");
+                ended(client.run("rollback"), 0, "was taken back");
+            }
+            ended(client.run("merge", "other", "--confirm-within", "10m"), 0, "the server keeps the deadline");
+            String merge = ended(client.run("confirm"), 0, "stays").out();
+            assertThat(client.run("show", "main").out()).startsWith("commit " + merge);
+        }
+    }
+
+    @Test
+    void theExampleOfTheManualConfirmsOneCommitAndTakesOneBack() throws IOException {
+        try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
+            CommandLineRun client = served.client();
+            client.run("add", "/devices", "id=olt-01").commit();
+            assertThat(Files.readAllLines(Path.of("../docs/confirming.md")).stream()
+                            .dropWhile(line -> !line.equals("## Shell"))
+                            .skip(1)
+                            .takeWhile(line -> !line.startsWith("#"))
+                            .filter(line -> line.startsWith("./revtree "))
+                            .map(line -> client.run(ShownCommand.arguments(line))))
+                    .hasSize(6)
+                    .allMatch(result -> result.code() == 0);
+            assertThat(client.run("get", "/devices/olt-01").out()).contains("\"vlan\": 7");
         }
     }
 
