@@ -189,12 +189,12 @@ class TakingBackTest extends Campuses {
     void thePauseOfACopyHoldsTheWayBack() {
         ConfigRoot root = create(1);
         start(root);
-        waiting(root).put(path("s0"), device("s0", 2));
         arrived(root);
         KvStore other = newStore();
         ConfigRoot.copy(store, other);
         ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
         start(copy).close();
+        waiting(copy).put(path("s0"), device("s0", 2));
 
         copy.confirmations().rollback(null);
 
