@@ -6,20 +6,28 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.ChangeKind;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.Registration;
+import io.revtree.RejectedChangeException;
 import io.revtree.Schema;
 import io.revtree.sample.Adapter;
+import io.revtree.status.Confirmations;
+import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import io.revtree.store.tck.ForwardingStore;
 import io.revtree.thread.SystemCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,9 +44,24 @@ class DeadlineTimingTest {
 
     /** One process, with a wall clock of its own. */
     private final class Program {
-        final DistantStore store = new DistantStore(shared, scheduler, ofMillis(2), ofMillis(2));
+        final DistantStore store = new DistantStore(new SlowCommits(), scheduler, ofMillis(2), ofMillis(2));
         final ConfigRoot root;
         Duration skew;
+        Duration commitTime = ZERO;
+
+        /** Holds each commit of the main branch up on its way to the store. */
+        private final class SlowCommits extends ForwardingStore {
+            SlowCommits() {
+                super(shared);
+            }
+
+            @Override
+            public boolean publish(
+                    Map<BlobId, byte[]> blobs, String ref, byte @Nullable [] expected, byte @Nullable [] next) {
+                pass(ref.equals("heads/main") ? commitTime : ZERO);
+                return super.publish(blobs, ref, expected, next);
+            }
+        }
 
         Program(Duration skew) {
             this.skew = skew;
@@ -181,6 +204,26 @@ class DeadlineTimingTest {
             new Program(ZERO).commit(ofMinutes(1));
             pass(ofSeconds(10));
             assertThat(new Program(ZERO).root.confirmations().keeper()).isNull();
+        });
+    }
+
+    @Test
+    void aVetoDoesNotAllowAConfirmationWhileTheWayBackOfAnotherProcessMayLand() throws InterruptedException {
+        simulate(() -> {
+            new Program(ZERO).commit(ofSeconds(1)).commitTime = ofSeconds(20);
+            Program vetoing = new Program(ZERO);
+            String id = vetoing.root.head().commit().id().toString();
+            var unused = vetoing.root.proxy(NODE).before(ChangeKind.UPDATE, change -> {
+                throw new IllegalStateException("frozen");
+            });
+            pass(ofSeconds(2));
+
+            Confirmations confirmations = vetoing.root.confirmations();
+            assertThatThrownBy(() -> confirmations.rollback(id)).isInstanceOf(RejectedChangeException.class);
+            assertThatThrownBy(() -> confirmations.confirm(id)).hasMessageContaining("it is being taken back");
+
+            pass(ofSeconds(20));
+            assertThat(vetoing.seesTheChange()).isFalse();
         });
     }
 
