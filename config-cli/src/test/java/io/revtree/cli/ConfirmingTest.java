@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -7,9 +8,15 @@ import com.google.gson.JsonParser;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.cli.command.StoreAddress;
+import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
+import io.revtree.service.root.RootService;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -174,6 +181,20 @@ class ConfirmingTest {
                             .err())
                     .doesNotContain(QUESTION);
         }
+    }
+
+    @Test
+    void aCommitThatIsDecidedBeforeItsWriteReturnsAsksForNothing() {
+        String id = waiting(OLT);
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(InputStream.nullInputStream(), err, err, Map.of(), Duration.ofHours(1), true);
+        try (ConfigRoot root = ConfigRoot.builder(store).author("anna").load()) {
+            Outcome outcome = Outcome.committed(root.head().commit(), FirstChanges.NONE)
+                    .waiting(root.confirmations().confirm(id));
+            new ConfirmedCommit(new RootService(root, false), new StoreAddress(url), terminal, words -> words)
+                    .make(() -> outcome, false, printed -> {});
+        }
+        assertThat(err.toString(UTF_8)).isEqualTo("revtree: commit " + shortId(id) + " stays: confirmed by anna\n");
     }
 
     @Test

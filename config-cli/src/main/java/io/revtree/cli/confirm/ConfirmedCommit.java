@@ -101,21 +101,37 @@ public final class ConfirmedCommit {
     }
 
     private void leaveTo(String keeper, @Nullable DeadlineStatus waiting) {
-        if (waiting != null) {
+        if (waiting == null) {
+            return;
+        }
+        if (isDecided(waiting)) {
+            notes.tell(waiting);
+        } else {
             notes.tell(DeadlineLines.sentence(waiting) + "; " + keeper + " keeps the deadline");
             tellHowToConfirm("to confirm it", waiting);
         }
     }
 
+    /** Returns whether there is nothing to confirm. A quick reconciler decides before the write has returned. */
+    private static boolean isDecided(DeadlineStatus status) {
+        return status.state() != DeadlineStatus.State.WAITING;
+    }
+
     private void keep(DeadlineStatus waiting, StoreAddress store, StopSignals signals) {
+        if (!isDecided(waiting)) {
+            announceWait(waiting, store);
+        }
+        try (Keyboard keyboard = Keyboard.of(terminal, store.hasOneWriter())) {
+            notes.conclude(new ForegroundWait(service.confirmations(), waiting, keyboard, signals, notes).run());
+        }
+    }
+
+    private void announceWait(DeadlineStatus waiting, StoreAddress store) {
         notes.tell(DeadlineLines.sentence(waiting) + "; this command waits for that, also if its terminal hangs up");
         if (store.hasOneWriter()) {
             notes.tell("the RocksDB store is locked meanwhile, so only an answer here can confirm the commit");
         } else {
             tellHowToConfirm("to confirm it from elsewhere", waiting);
-        }
-        try (Keyboard keyboard = Keyboard.of(terminal, store.hasOneWriter())) {
-            notes.conclude(new ForegroundWait(service.confirmations(), waiting, keyboard, signals, notes).run());
         }
     }
 
