@@ -661,7 +661,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
-        parts.folders().settle();
+        parts.folders().beforePrune();
         Housekeeping housekeeping = housekeeping();
         parts.deadlines().releaseHistory();
         return housekeeping.prune(retention, progress);

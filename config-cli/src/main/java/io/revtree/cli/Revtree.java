@@ -3,6 +3,7 @@ package io.revtree.cli;
 import io.revtree.cli.admin.BackupCommand;
 import io.revtree.cli.admin.CompressCommand;
 import io.revtree.cli.admin.CopyCommand;
+import io.revtree.cli.admin.FoldersCommand;
 import io.revtree.cli.admin.GcCommand;
 import io.revtree.cli.admin.PruneCommand;
 import io.revtree.cli.admin.ServeCommand;
@@ -141,6 +142,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("backup", BackupCommand.class);
         COMMANDS.put("prune", PruneCommand.class);
         COMMANDS.put("gc", GcCommand.class);
+        COMMANDS.put("folders", FoldersCommand.class);
         COMMANDS.put("verify", VerifyCommand.class);
         COMMANDS.put("schema", SchemaCommand.class);
         COMMANDS.put("compress", CompressCommand.class);

@@ -66,6 +66,7 @@ class UsageTest {
                 "backup",
                 "verify",
                 "schema",
+                "folders",
                 "compress",
                 "upgrade",
                 "demo",

@@ -74,6 +74,7 @@ class ShellParityTest {
             "prune",
             "gc",
             "verify",
+            "folders",
             "compress",
             "upgrade",
             "demo",

@@ -7,13 +7,13 @@ import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.ContentionException;
+import io.revtree.FaultKind;
 import io.revtree.FolderException;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.apply.FolderProtos.Application;
 import io.revtree.apply.FolderProtos.Receipt;
 import io.revtree.commit.BranchHead;
@@ -105,7 +105,9 @@ public final class FolderCommit implements PreparedApply {
     @Override
     public CommitOutcome submit() {
         if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
-            throw new UnreadableTreeException(
+            throw new FolderException(
+                    FaultKind.INVALID,
+                    null,
                     "applying a folder needs format version 2, and the tree has version 1; run revtree upgrade");
         }
         return retrying(Try::submit);

@@ -6,7 +6,6 @@ import io.revtree.ConfigException;
 import io.revtree.ContentionException;
 import io.revtree.FaultKind;
 import io.revtree.FolderException;
-import io.revtree.apply.FolderProtos.Pattern;
 import io.revtree.apply.FolderProtos.Receipt;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderStatus;
@@ -53,11 +52,7 @@ public final class StoredFolders implements Folders {
                 .filter(each -> each.application().getIsSettled()
                         || repository.commits().isKept(each.anchor()))
                 .map(each -> new FolderStatus.Base(
-                        each.application().getBranch(),
-                        each.anchor().commit(),
-                        each.application().getPatternsList().stream()
-                                .map(Pattern::getText)
-                                .toList()))
+                        each.application().getBranch(), each.anchor().commit()))
                 .toList();
         CommitObject export = records.export();
         return new FolderStatus(name, bases, export == null ? null : export.commit());
@@ -115,23 +110,33 @@ public final class StoredFolders implements Folders {
      * commits that they keep have the old values. A failure is only logged.
      */
     public void followSchema(String branch, CommitObject head) {
-        forEachLogging("keep their old secrets until it is applied", records -> {
-            moveBase(records, branch, head, base -> {
-                CommitObject anchor = base.commit();
-                return anchor != null && !sealsAlike(anchor, head);
-            });
-            CommitObject export = records.export();
-            if (export != null
-                    && !sealsAlike(export, head)
-                    && repository.commits().descendsFrom(head, export)) {
-                records.releaseExport(export.id());
-            }
+        forEachLogging("keep their old secrets until the next prune", records -> followSchema(records, branch, head));
+    }
+
+    private void followSchema(FolderRecords records, String branch, CommitObject head) {
+        moveBase(records, branch, head, base -> {
+            CommitObject anchor = base.commit();
+            return anchor != null && !sealsAlike(anchor, head);
         });
     }
 
-    /** Releases the commits that only dead processes and deleted branches have needed. A failure is only logged. */
-    public void settle() {
-        forEachLogging("may keep more commits than they need", FolderRecords::settle);
+    /**
+     * Releases the commits that only dead processes and deleted branches have needed, and those with secrets that have been sealed
+     * anew since. A failure is only logged.
+     */
+    public void beforePrune() {
+        forEachLogging("may keep more commits than they need", records -> {
+            CommitObject export = records.export();
+            repository.branches().forEach((branch, head) -> {
+                followSchema(records, branch, head);
+                if (export != null
+                        && !sealsAlike(export, head)
+                        && repository.commits().descendsFrom(head, export)) {
+                    records.releaseExport(export.id());
+                }
+            });
+            records.settle();
+        });
     }
 
     private void forEachLogging(String consequence, Consumer<FolderRecords> action) {

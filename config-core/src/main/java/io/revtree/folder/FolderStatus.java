@@ -19,9 +19,8 @@ public record FolderStatus(
      *
      * @param branch the branch to which the folder was applied
      * @param commit the commit of the application; the head of that time if it made none
-     * @param patterns the patterns that the folder had
      */
-    public record Base(String branch, Commit commit, List<String> patterns) {}
+    public record Base(String branch, Commit commit) {}
 
     /** Copies the list. */
     public FolderStatus {

@@ -6,6 +6,7 @@ import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.SecretChanges;
 import io.revtree.Violation;
+import io.revtree.folder.FolderStatus;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -77,7 +78,11 @@ final class SecretNotes {
     /** Tells what is left to do after a commit has sealed values of a branch, for the first time or with another key. */
     static void afterResealing(ConfigRoot root, String branch, Consumer<String> notes) {
         tellOfOtherBranches(root, branch, notes);
-        notes.accept("exported files have the secrets as they were; export them again");
+        List<String> folders =
+                root.folders().list().stream().map(FolderStatus::name).toList();
+
+        notes.accept("exported files have the secrets as they were; export them again"
+                + (folders.isEmpty() ? "" : ". The tree knows these folders: " + String.join(", ", folders)));
     }
 
     /** Names the branches whose secrets or key differ from those of one branch. */

@@ -1,0 +1,43 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.cli.CommandLineRun.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The folders that a tree remembers, as the shell shows them. */
+class FoldersCommandTest {
+
+    @Test
+    void aFolderIsListedNamedAfterAMarkingAndForgottenAsTheManualShows(@TempDir Path folder) throws IOException {
+        CommandLineRun revtree = new CommandLineRun(folder).init();
+        String config = folder.resolve("config").toString();
+        String key = folder.resolve("key").toString();
+        revtree.run("export", "--dir", config, "--split", "/devices/*").succeeds();
+        assertThat(revtree.run("folders").succeeds().out()).matches("config [0-9a-f]{12} exported\\R");
+
+        revtree.file("config/devices/new.yaml", "snmp_community: public\n");
+        revtree.run("apply", config).commit();
+        assertThat(revtree.run("keygen", key).code()).isZero();
+        Result marked = revtree.run("schema", "--secret", "access.Device.snmp_community", "--seal-with", key);
+        assertThat(marked.err()).contains("export them again. The tree knows these folders: config");
+
+        List<String> printed = Files.readAllLines(Path.of("../docs/files.md")).stream()
+                .filter(line -> line.startsWith("./revtree folders"))
+                .map(line -> revtree.run(ShownCommand.arguments(line))
+                        .succeeds()
+                        .out()
+                        .strip())
+                .toList();
+        assertThat(printed)
+                .containsExactly(
+                        "config " + marked.out().substring(0, 12) + " applied to main", "forgot the folder config");
+        assertThat(revtree.run("folders").succeeds().out()).isEmpty();
+        assertThat(revtree.run("folders", "--forget", "config").err()).contains("there is no folder 'config'");
+    }
+}
