@@ -27,6 +27,8 @@ class FoldersCommandTest {
         Result marked = revtree.run("schema", "--secret", "access.Device.snmp_community", "--seal-with", key);
         assertThat(marked.err()).contains("export them again. The tree knows these folders: config");
 
+        String head = marked.out().lines().reduce("", (first, last) -> last);
+
         List<String> printed = Files.readAllLines(Path.of("../docs/files.md")).stream()
                 .filter(line -> line.startsWith("./revtree folders"))
                 .map(line -> revtree.run(ShownCommand.arguments(line))
@@ -35,8 +37,7 @@ class FoldersCommandTest {
                         .strip())
                 .toList();
         assertThat(printed)
-                .containsExactly(
-                        "config " + marked.out().substring(0, 12) + " applied to main", "forgot the folder config");
+                .containsExactly("config " + head.substring(0, 12) + " applied to main", "forgot the folder config");
         assertThat(revtree.run("folders").succeeds().out()).isEmpty();
         assertThat(revtree.run("folders", "--forget", "config").err()).contains("there is no folder 'config'");
     }
