@@ -69,7 +69,11 @@ record Refusals(String server, boolean hasToken, Answers answers) {
         String detail = Answers.text(problem, "detail");
         if (status == 413) {
             return RequestException.unfit(
-                    detail + "; a command is one request, so import, edit or apply a smaller part of the tree");
+                    request.target().matches("/v1/(plan|apply)\\b.*")
+                            // The server advises several requests, in each of which the other files would be gone.
+                            ? detail.split(";", 2)[0] + "; a folder is one request, so raise the limits of the server,"
+                                    + " or divide the files among folders with other names and patterns"
+                            : detail + "; a command is one request, so import or edit a smaller part of the tree");
         }
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);

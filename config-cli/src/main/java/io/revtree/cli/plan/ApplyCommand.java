@@ -82,7 +82,7 @@ public final class ApplyCommand extends CommitCommand {
             });
         } catch (UnexpectedChangeException e) {
             throw new CommandFault(
-                    source + " no longer holds, since the nodes that it changes were changed in the tree; nothing was"
+                    source + " no longer holds, since the tree or the base of its folder has changed; nothing was"
                             + " committed. The change as it would be now is printed; plan again",
                     e);
         }

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.revtree.Commit;
 import io.revtree.ConfigException;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
 import io.revtree.service.TreeHead;
@@ -24,6 +26,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -159,6 +163,10 @@ class ConnectingTest {
             assertThatThrownBy(() -> head.write(assigning("/single", "text=" + "x".repeat(2_000)), COMMIT))
                     .isInstanceOf(ConfigException.class)
                     .hasMessageContainingAll("1024 bytes", "a smaller part of the tree");
+            Folder folder = new Folder("config", Collections.nCopies(200, "/items/*"), null, Map.of());
+            assertThatThrownBy(() -> head.apply(folder, ApplyOptions.STANDARD, COMMIT, count -> {}))
+                    .hasMessageContainingAll("1024 bytes", "a folder is one request")
+                    .hasMessageNotContaining("several requests");
             assertThatThrownBy(() -> head.get("/items/" + "x".repeat(33_000), 0))
                     .isInstanceOf(ConfigException.class)
                     .hasMessageContaining("shorter paths");
