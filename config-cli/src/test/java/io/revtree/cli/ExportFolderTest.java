@@ -2,6 +2,7 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,6 +185,20 @@ class ExportFolderTest {
             export().prints("0 files written, 0 removed, 2 unchanged");
             assertThat(files()).isEqualTo(exported);
         }
+    }
+
+    @Test
+    void secretsStaySealedAndAnOlderStateCanBeExportedOverThem() throws IOException {
+        export("--split", "/devices/*").succeeds();
+        Path key = folder.resolve("tree.key");
+        Keyring.generate(key);
+        revtree.run("schema", "--secret", "access.Device.snmp_community", "--seal-with", key.toString());
+        revtree.run("set", "/devices/olt-1", "snmp_community=hunter2");
+        export().prints("1 file written, 0 removed, 1 unchanged");
+        assertThat(files().get(OLT)).contains("revtree:sealed:").doesNotContain("hunter2");
+        assertThat(revtree.run("plan", config.toString(), "--exit-code").code()).isZero();
+        export("--at", "main~2").prints("1 file written, 0 removed, 1 unchanged");
+        assertThat(files().get(OLT)).doesNotContain("snmp_community");
     }
 
     @Test

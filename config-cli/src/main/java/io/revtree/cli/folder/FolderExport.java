@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class FolderExport {
 
     private static final int EDITS_NAMED_MAX = 5;
-    private static final String FORCE = "--force to overwrite the files";
+    private static final String FORCE = "--force to overwrite them";
 
     /**
      * The choices of the user.
@@ -130,12 +130,15 @@ public final class FolderExport {
         boolean isSameFolder = old != null && old.name().equals(name) && hasPatterns(layout);
         int unchanged = wanted.size() - due.size();
         if (!options.isForced && (!gone.isEmpty() || unchanged < kept.size())) {
-            String remedy = "; mend them, or add " + FORCE;
-            if (old == null || isSameFolder) {
+            String remedy = "; correct the files, or add " + FORCE;
+            // A plan reads the files by their own patterns, and by the newest schema.
+            if (old == null
+                    || (isSameFolder
+                            && state.commit().id().equals(tree.head().commit().id()))) {
                 unreadable.refuse(folder.folder(), terminal, remedy);
                 refuseEdits(files);
             } else {
-                refuseEdits(FolderFiles.of(folder, state.schema(), terminal, remedy));
+                refuseEdits(FolderFiles.of(folder, tree.head().schema(), terminal, remedy));
             }
         }
         boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files);
@@ -203,7 +206,7 @@ public final class FolderExport {
             plan = plan(files).outcome();
         } catch (ConfigException e) {
             throw new CommandFault(
-                    folder.folder() + " differs from the tree, and may have edits that were not applied; add " + FORCE
+                    folder.folder() + " has files that differ from the tree, perhaps by edits; add " + FORCE
                             + ". Its plan fails: " + e.getMessage(),
                     e);
         }
@@ -216,7 +219,8 @@ public final class FolderExport {
         if (!edited.isEmpty()) {
             throw new CommandFault(folder.folder() + " has edits that were not applied, in "
                     + edited.stream().limit(EDITS_NAMED_MAX).map(Text::plain).collect(Collectors.joining(", "))
-                    + (edited.size() > EDITS_NAMED_MAX ? " and more" : "") + "; apply them first, or add " + FORCE);
+                    + (edited.size() > EDITS_NAMED_MAX ? " and more" : "") + "; apply the files first, or add "
+                    + FORCE);
         }
     }
 
