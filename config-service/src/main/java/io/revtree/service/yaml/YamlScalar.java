@@ -67,12 +67,25 @@ final class YamlScalar extends UntypedScalar {
         return matches(HEXADECIMAL) || (canBeNumber() && !FRACTION.matcher(text).find());
     }
 
+    /** Returns whether the scalar is digits without a leading zero. Most numbers are, and need no pattern. */
+    private boolean isNatural() {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < (i == 0 ? '1' : '0') || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return !text.isEmpty();
+    }
+
     private boolean matches(Pattern pattern) {
         return pattern.matcher(text).matches();
     }
 
     @Override
     public JsonElement typed() {
+        if (isNatural()) {
+            return new JsonPrimitive(this);
+        }
         if (isAmbiguous()) {
             throw new IllegalArgumentException("means one thing in YAML 1.1 and another in 1.2; write true, false or a"
                     + " plain number, or put a text into quotes");

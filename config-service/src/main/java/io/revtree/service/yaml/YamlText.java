@@ -2,6 +2,7 @@ package io.revtree.service.yaml;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.JsonSource;
 import io.revtree.json.TextPosition;
@@ -14,6 +15,7 @@ public final class YamlText implements JsonSource {
 
     private final String text;
     private @Nullable YamlDocument document;
+    private @Nullable JsonObject simple;
 
     public YamlText(String text) {
         this.text = text;
@@ -21,7 +23,8 @@ public final class YamlText implements JsonSource {
 
     @Override
     public JsonElement parse() {
-        return document().value();
+        JsonObject simple = simple();
+        return simple != null ? simple : document().value();
     }
 
     @Override
@@ -36,19 +39,30 @@ public final class YamlText implements JsonSource {
 
     @Override
     public JsonElement key(JsonObject object, String name) {
-        return document().key(object, name);
+        return simple() != null
+                ? new JsonPrimitive(new YamlScalar(name))
+                : document().key(object, name);
     }
 
     @Override
     public boolean definesAnchor(JsonObject object, String name) {
-        return document().definesAnchor(object, name);
+        return simple() == null && document().definesAnchor(object, name);
     }
 
     private YamlEvents events() {
         return new YamlEvents(YamlEscapes.resolve(text));
     }
 
-    private YamlDocument document() {
+    /** Returns the value if the text needs no full parser; null if it does. */
+    private @Nullable JsonObject simple() {
+        if (simple == null && document == null) {
+            simple = SimpleYaml.read(text);
+        }
+        return simple;
+    }
+
+    /** Returns the text as the full parser reads it. */
+    YamlDocument document() {
         if (document == null) {
             document = onlyDocument();
         }
