@@ -23,7 +23,7 @@ class PageDeadlinesIT {
             browser.preview();
             browser.find("dialog option[value='10m']").click();
             browser.commit();
-            browser.find(".deadline", "unless confirmed");
+            browser.find(".deadline", "left to confirm");
             assertThat(network.root.confirmations("anna").status(null).left())
                     .isBetween(Duration.ofMinutes(5), Duration.ofMinutes(10));
             PagePicturesIT.take(browser, "deadline.png");

@@ -90,6 +90,8 @@ function learn(status, since) {
 export function track(status) {
   learn(status, performance.now());
   draw();
+  const section = element('section', deadlines);
+  section?.scrollTo(0, section.scrollHeight); // its row is the last
 }
 
 async function poll() {
@@ -203,7 +205,7 @@ function verdict({status, since}) {
       return ['overdue', `Being taken back: ${status.reason}`];
     default:
       return left > 0
-        ? ['', html`Taken back in <span role="timer">${clock(left)}</span> unless confirmed`]
+        ? ['', html`<span role="timer">${clock(left)}</span> left to confirm`]
         : ['overdue', 'Overdue: the time to confirm is over'];
   }
 }
@@ -255,6 +257,7 @@ function draw() {
         rows.size
           ? html`<section aria-label="Commits with a deadline" tabindex="0">
               ${isUnreachable && open().length ? away : nothing}
+              ${open().length > 1 ? html`<p class="count">${open().length} commits have a deadline.</p>` : nothing}
               <keyed-list role="list" .items=${lines}></keyed-list>
             </section>`
           : nothing
