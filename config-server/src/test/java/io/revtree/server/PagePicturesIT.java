@@ -46,7 +46,7 @@ class PagePicturesIT {
             browser.go("/tree" + DEVICE);
             browser.find("tr", "night shift");
             take(browser, "node.png");
-            browser.resize(1100, 700);
+            browser.resize(1100, 770);
             browser.find("button[aria-label='Put back vlan']").click();
             browser.find("dialog[open]");
             take(browser, "change.png");

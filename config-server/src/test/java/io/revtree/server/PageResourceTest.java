@@ -43,6 +43,7 @@ class PageResourceTest {
                         PROXY + "/page/values.css",
                         PROXY + "/page/editor.css",
                         PROXY + "/page/status.css",
+                        PROXY + "/page/deadlines.css",
                         PROXY + "/page/page.js");
     }
 
