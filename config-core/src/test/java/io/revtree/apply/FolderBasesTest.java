@@ -24,6 +24,7 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore.Call;
+import io.revtree.store.tck.FaultyStore.Fault;
 import io.revtree.store.tck.ForwardingStore;
 import java.time.Duration;
 import java.util.List;
@@ -253,12 +254,13 @@ class FolderBasesTest extends Applying {
                     boolean hasLanded = port(A) == 3;
                     hotfix(A, 2); // with the old base, this would be undone
                     other.add("/spares", listener("x", 1));
-                    if (hasLanded) {
-                        assertThat(plan()).containsExactly("drift UPDATE " + A, "drift UPDATE " + B);
-                    }
+                    List<String> expected = List.of((hasLanded ? "drift UPDATE " : "UPDATE ") + A, "drift UPDATE " + B);
+                    // The first prune cannot list the folders, and so settles nothing, like that of an older program.
+                    store.fail(Call.LIST_REFS, 1, Fault.UNAVAILABLE);
                     pruneAll();
-                    assertThat(plan())
-                            .containsExactly((hasLanded ? "drift UPDATE " : "UPDATE ") + A, "drift UPDATE " + B);
+                    assertThat(plan()).isEqualTo(expected);
+                    pruneAll();
+                    assertThat(plan()).isEqualTo(expected);
                     assertThat(tags()).hasSize(1);
                 });
     }
@@ -308,7 +310,7 @@ class FolderBasesTest extends Applying {
     @Test
     void aHotfixThatArrivesWhileTheCommitGoesOutIsNotLost() {
         edit(A, 2);
-        store.before(Call.PUBLISH, store.calls(Call.PUBLISH) + 1, () -> hotfix(A, 99));
+        store.before(Call.PUBLISH, 1, () -> hotfix(A, 99));
 
         assertThatThrownBy(this::apply).isInstanceOf(MergeConflictException.class);
 
@@ -352,6 +354,34 @@ class FolderBasesTest extends Applying {
             }
             assertThat(ConfigRoot.verify(target).faults()).isEmpty();
         }
+    }
+
+    @Test
+    void anApplyWithoutACommitThatComesJustBeforeAnotherIsItsBase() {
+        apply();
+        hotfix(B, 99);
+        edit(B, 99);
+        PreparedApply adoption = prepare(other);
+        edit(B, 1);
+        edit(A, 2);
+        store.before(Call.PUBLISH, 1, adoption::submit);
+
+        apply();
+
+        assertThat(port(B)).isEqualTo(1);
+        assertThat(plan()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatTreeAndFilesHaveBothLostLeavesTheBase() {
+        apply();
+        other.remove(B);
+        files.remove(B);
+        apply();
+
+        other.add("/listeners", listener("b", 1));
+
+        assertThat(plan(root, PRUNE)).containsExactly("drift ADD " + B);
     }
 
     private static void die(AtomicBoolean isDead) {
