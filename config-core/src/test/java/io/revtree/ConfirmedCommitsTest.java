@@ -6,12 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.DeadlineStatus.State;
+import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.tck.ForwardingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +38,27 @@ class ConfirmedCommitsTest extends WaitingCommits {
         assertThat(other.refresh().commit().id()).hasToString(id);
         assertThat(bob().unconfirmed()).isEmpty();
         assertThat(deadlineTags()).isEmpty();
+    }
+
+    @Test
+    void aRecordedCommitThatIsWrittenBetweenTwoReadsIsNotTakenForDamage() {
+        BlobId id = BlobId.of(HexFormat.of().parseHex(waitingVersion("2")));
+        Sample.set(root, "1", "later");
+        KvStore racing = new ForwardingStore(store) {
+            private boolean isWritten;
+
+            @Override
+            public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
+                Map<BlobId, byte[]> found = new HashMap<>(super.readBlobs(ids));
+                if (!isWritten) {
+                    isWritten = found.remove(id) != null;
+                }
+                return found;
+            }
+        };
+
+        assertThat(open(ConfigRoot.builder(racing)).confirmations().unconfirmed())
+                .hasSize(1);
     }
 
     @Test
