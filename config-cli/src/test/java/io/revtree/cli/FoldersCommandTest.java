@@ -41,4 +41,34 @@ class FoldersCommandTest {
         assertThat(revtree.run("folders").succeeds().out()).isEmpty();
         assertThat(revtree.run("folders", "--forget", "config").err()).contains("there is no folder 'config'");
     }
+
+    @Test
+    void aBaseWithDriftSurvivesTheRenamingOfAField(@TempDir Path folder) {
+        String proto = """
+                syntax = "proto3";
+                import "revtree/options.proto";
+                message Root { repeated Site %s = 1 [(revtree.child_node) = {key: "name"}]; }
+                message Site { string name = 1; int32 x = 2; int32 y = 3; }
+                """;
+        CommandLineRun revtree = new CommandLineRun(folder);
+        String schema = folder.resolve("root.proto").toString();
+        revtree.file("root.proto", proto.formatted("sites"));
+        assertThat(revtree.run("init", "--schema", schema, "--root", "Root").code())
+                .isZero();
+        revtree.file("old/revtree.yaml", "name: config\npatterns: ['/sites/*']\n");
+        revtree.file("old/sites/a.yaml", "x: 1\n");
+        revtree.run("apply", folder.resolve("old").toString()).commit();
+        revtree.run("set", "/sites/a", "x=9").commit();
+        revtree.file("old/sites/a.yaml", "x: 1\ny: 2\n");
+        assertThat(revtree.run("apply", folder.resolve("old").toString()).code())
+                .isZero();
+
+        revtree.file("root.proto", proto.formatted("places"));
+        assertThat(revtree.run("schema", "--schema", schema).code()).isZero();
+        revtree.file("new/revtree.yaml", "name: config\npatterns: ['/places/*']\n");
+        revtree.file("new/places/a.yaml", "x: 1\ny: 3\n");
+
+        assertThat(revtree.run("plan", folder.resolve("new").toString()).out())
+                .contains("/places/a y: 2 -> 3", "/places/a x: 1 -> 9", "1 to change, 0 to remove; 1 node with drift");
+    }
 }

@@ -143,7 +143,7 @@ public final class FolderCommit implements PreparedApply {
 
     private FileTree filesFor(BranchHead head) {
         BlobId schema = head.commit().schema();
-        if (files == null || !schema.equals(schemaOfFiles)) {
+        if (files == null || files.tree().context() != head.tree().context() || !schema.equals(schemaOfFiles)) {
             FileTree given = FileTree.of(folder, head.tree(), progress);
             TreeSecrets secrets = repository.secrets().of(repository.schemas().next(schema));
             files = secrets == null ? given : given.with(FileSecrets.admit(secrets, given.tree(), head.tree()));
