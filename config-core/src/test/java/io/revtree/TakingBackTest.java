@@ -2,9 +2,13 @@ package io.revtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.Port;
+import io.revtree.store.KvStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,6 +119,67 @@ class TakingBackTest extends WaitingCommits {
 
         assertThat(other.get("/adapters/new"))
                 .isEqualTo(added.toBuilder().setVersion("bob's").build());
+    }
+
+    @Test
+    void aContainerWithoutKeysThatStaysIsListed() {
+        String id = waiting(edit -> edit.add("/notes", Sample.note("anna's")));
+        other.refresh();
+        other.add("/notes", Sample.note("bob's"));
+
+        assertThat(result(bob().rollback(id)).message()).contains("\n  / notes (");
+    }
+
+    @Test
+    void theEditOfAHookInAnEarlierWayBackKeepsNoNode() {
+        String added = waiting(edit -> edit.add("/adapters", Sample.adapter("new")));
+        String edited = waiting(edit -> Sample.set(edit, "new", "2"));
+        before("/adapters/new", ChangeKind.UPDATE, change -> {
+            if (!Sample.after(change).getVendor().equals("stamp")) {
+                set(root, "new", "vendor", "stamp");
+            }
+        });
+
+        root.confirmations().rollback(edited);
+        root.confirmations().rollback(added);
+
+        assertThat(root.exists("/adapters/new")).isFalse();
+    }
+
+    @Test
+    void aProgramTakesBackChangesOfChildrenThatItDoesNotKnow() throws TextFormat.ParseException {
+        Schema older = new ProtoFile("proto3")
+                .message("Root", "string name = 1")
+                .schema()
+                .build();
+        Schema newer = new ProtoFile("proto3")
+                .message("Item", "string id = 1", "string a = 2", "string b = 3")
+                .message("Root", "string name = 1", "repeated .t.Item items = 2")
+                .schema()
+                .child("t.Root.items", "id")
+                .build();
+        String large = "'" + "x".repeat(300) + "'"; // so that the node is an object of its own
+        try (KvStore shared = Sample.store();
+                ConfigRoot writer =
+                        ConfigRoot.builder(shared, newer).create(parsed(newer, "items {id: '1' a: " + large + "}"));
+                ConfigRoot keeper = ConfigRoot.builder(shared, older)
+                        .check((change, violations) -> {})
+                        .load()) {
+            writer.with(ANNA).put("/", parsed(newer, "name: 'anna' items {id: '1' a: 'anna'} items {id: '2'}"));
+            writer.setField("/items/1", "b", "bob");
+
+            keeper.confirmations("anna").rollback(null);
+
+            assertThat(writer.refresh().getDeep("/"))
+                    .isEqualTo(parsed(newer, "items {id: '1' a: " + large + " b: 'bob'}"));
+            assertThat(ConfigRoot.verify(shared).faults()).isEmpty();
+        }
+    }
+
+    private static Message parsed(Schema schema, String text) throws TextFormat.ParseException {
+        Message.Builder message = DynamicMessage.newBuilder(schema.root());
+        TextFormat.merge(text, message);
+        return message.build();
     }
 
     @Test

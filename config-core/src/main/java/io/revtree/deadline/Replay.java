@@ -11,7 +11,6 @@ import io.revtree.tree.TreeDiff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -35,6 +34,9 @@ final class Replay {
 
     private final Set<ConfigPath> above = new HashSet<>();
 
+    /** The nodes that have such a container among the places. A conflict in it is one of that node. */
+    private final Set<ConfigPath> withLists = new HashSet<>();
+
     Replay(SecretMerge merger, Tree real, Tree imagined) {
         this(merger, real, imagined, List.of());
     }
@@ -45,16 +47,18 @@ final class Replay {
         this.real = real;
         this.imagined = imagined;
         TreeDiff.between(real, imagined, (NodeChange change) -> {
-            ConfigPath place = Objects.requireNonNullElse(real.outermostList(change.path()), change.path());
+            ConfigPath place = change.path();
             places.add(place);
+            if (change.kind() == ChangeKind.LIST) {
+                withLists.add(place.above());
+            }
             while (!place.isRoot() && above.add(place.above())) {
                 place = place.above();
             }
         });
     }
 
-    /** Returns whether a change of a node can meet the difference. */
-    boolean isMetBy(ConfigPath path, boolean isWhole) {
+    private boolean isMetBy(ConfigPath path, boolean isWhole) {
         ConfigPath at = path;
         while (!places.contains(at) && at.segments().size() > 1) {
             at = at.above();
@@ -65,6 +69,12 @@ final class Replay {
     /** Returns whether a change of a node can meet the difference. */
     boolean isMetBy(NodeChange change) {
         return isMetBy(change.path(), change.kind() != ChangeKind.UPDATE);
+    }
+
+    /** Returns whether a conflict can be one with the difference. */
+    boolean isMetBy(Conflict conflict) {
+        ConfigPath path = ConfigPath.parse(conflict.path());
+        return withLists.contains(path) || isMetBy(path, conflict.field().isEmpty());
     }
 
     /** Returns the imagined tree for a later real one. No commit in between may have met the difference. */

@@ -1,15 +1,16 @@
 package io.revtree.deadline;
 
-import io.revtree.ConfigPath;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.MergePolicy;
 import io.revtree.PrunedRevisionException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.merge.MergeSettings;
+import io.revtree.object.ObjectBatch;
 import io.revtree.repository.Repository;
 import io.revtree.secrets.SecretMerge;
 import io.revtree.store.BlobId;
@@ -80,9 +81,10 @@ final class WayBack {
         this.schema = schema;
         this.types = repository.storedContext(schema);
         this.commits = repository.commits();
-        SecretMerge usual = repository.merger(schema, repository.settings().keyring());
+        // With a key, the list of what stays would tell a writer whether a guess equals the old secret.
+        SecretMerge usual = repository.merger(schema, null);
         this.merger = new SecretMerge(
-                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()), usual.secrets(), usual.keyring());
+                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()), usual.secrets(), null);
     }
 
     /**
@@ -160,10 +162,25 @@ final class WayBack {
     Tree treeFor(BranchHead head) {
         Tree now = branch.treeOf(head, types);
         Replay replay = Objects.requireNonNull(without);
+        // A conflict here is with what an earlier way back has left: the edit of a hook, or a secret that was sealed
+        // anew.
         Tree next = with == null
                 ? replay.at(now)
-                : replay.carried(with.at(now), replay.at(now), now, conflict -> MergeChoice.OURS);
-        return next.in(head.tree().context(), branch.head().tree());
+                : replay.carried(with.at(now), replay.at(now), now, conflict -> MergeChoice.THEIRS);
+        try {
+            return next.in(head.tree().context(), branch.head().tree());
+        } catch (SchemaMismatchException e) {
+            // The program lacks changed children, and can hold such ones only from the store.
+            writeAhead(next);
+            return next.in(head.tree().context());
+        }
+    }
+
+    /** Writes the new objects of a tree. A collection that could delete them changes the head, so that the commit is drafted again. */
+    private void writeAhead(Tree tree) {
+        ObjectBatch batch = repository.newBatch();
+        tree.collectNew(branch.head().tree().in(types), batch);
+        repository.store().limits().cut(batch.blobs()).forEach(repository.store()::writeBlobs);
     }
 
     private void replayUntil(CommitObject newest) {
@@ -217,9 +234,7 @@ final class WayBack {
     }
 
     private MergeChoice stay(Conflict conflict, CommitObject commit) {
-        if (own != null
-                && own.isMetBy(
-                        ConfigPath.parse(conflict.path()), conflict.field().isEmpty())) {
+        if (own != null && own.isMetBy(conflict)) {
             stays.add((conflict.path() + " " + conflict.field()).strip() + " ("
                     + commit.id().toString().substring(0, 12) + " by " + commit.author() + ")");
         }

@@ -114,6 +114,42 @@ class HistoryTest {
     }
 
     @Test
+    void aKeeperWithTheKeyDoesNotTellWhetherAGuessWasRight() {
+        fleets.create();
+        ConfigRoot server = fleets.keyHolder();
+        CommitOptions guesser = CommitOptions.standard().withoutKeyring();
+        String stored = password(server, A);
+        server.with(guesser.confirmWithin(Duration.ofHours(1))).setField(A, "password", PLAIN + "-a");
+        server.confirmations().rollback(null);
+        assertThat(password(server, A)).isEqualTo(stored);
+
+        server.with(guesser.confirmWithin(Duration.ofHours(1))).setField(A, "password", "anything");
+        server.with(guesser).setField(A, "password", PLAIN + "-a");
+
+        server.confirmations().rollback(null);
+
+        assertThat(server.head().commit().message()).contains(A + " password (");
+        assertThat(password(server, A)).isEqualTo(password(server.at("main~1"), A));
+    }
+
+    @Test
+    void aSecretGoesBackPastOneThatItsWayBackSealedAnew() {
+        ConfigRoot root = fleets.create();
+        List<String> ids = new ArrayList<>();
+        for (String password : List.of("first", "second")) {
+            root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))
+                    .setField(A, "password", password);
+            ids.add(0, root.head().commit().id().toString());
+        }
+        fleets.rekey();
+
+        fleets.keyHolder().confirmations().rollback(ids.get(0));
+        fleets.writer().confirmations().rollback(ids.get(1));
+
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN + "-a");
+    }
+
+    @Test
     void plainValuesThatHistoryBringsBackAreSealed() {
         ConfigRoot old = fleets.createUnmarked();
         old.tag("plain");
