@@ -69,6 +69,28 @@ class EarlierProgramTest {
     }
 
     @Test
+    void itsPruneAndCollectionKeepAWaitingCommitAndItsParent() {
+        create(1).close();
+        Object older = loadEarlier();
+        ConfigRoot.upgrade(store);
+        try (ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+            Sample.set(root, "0", "before");
+            Sample.set(root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))), "0", "waits");
+            Sample.set(root, "1", "pruned");
+            Sample.set(root, "1", "newest");
+        }
+
+        earlier.pruneAndCollect(older, Duration.ZERO);
+
+        try (ConfigRoot keeper = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+            keeper.confirmations().rollback(null);
+            assertThat(Sample.version(keeper, "0")).isEqualTo("before");
+            assertThat(Sample.version(keeper, "1")).isEqualTo("newest");
+        }
+        assertSound(store);
+    }
+
+    @Test
     void itIsRefusedByATreeOfVersionTwo() {
         create(2).close();
 

@@ -156,7 +156,10 @@ final class FolderRecords {
             return false;
         }
         if (sentOn != null) {
-            repository.refs().tag(tags + id + SideRefs.SINCE, sentOn, Duration.ZERO);
+            repository
+                    .refs()
+                    .holdSince(
+                            tags + id, sentOn, BlobId.of(application.getAnchor().toByteArray()));
         }
         return true;
     }
@@ -249,7 +252,7 @@ final class FolderRecords {
             return false;
         }
         try {
-            repository.refs().tag(tags + open.application.getId(), open.anchor, Duration.ZERO);
+            repository.refs().hold(tags + open.application.getId(), open.anchor);
         } catch (PrunedRevisionException e) {
             return false;
         }
@@ -297,7 +300,7 @@ final class FolderRecords {
     }
 
     void keepExport(CommitObject commit) {
-        repository.refs().tag(tags + EXPORT, commit, Duration.ZERO);
+        repository.refs().hold(tags + EXPORT, commit);
     }
 
     /** Stops keeping a commit for an export, if it is the one that is kept. */

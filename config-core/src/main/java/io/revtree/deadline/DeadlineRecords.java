@@ -169,10 +169,12 @@ final class DeadlineRecords {
         }
     }
 
-    /** Keeps a commit from prunes for as long as a record needs it. The role ends the name of the tag. */
-    void hold(Entry entry, String role, CommitObject commit) {
-        // With a condition, a tag whose pending value a collection has rolled back is set again.
-        boolean unused = repository.refs().tag(tagPrefix(entry) + role, commit, Duration.ZERO, named -> true);
+    /** Keeps the history since the head of a record from prunes, and the commit that a merge brings. */
+    void hold(Entry entry, CommitObject head, @Nullable CommitObject merged) {
+        repository.refs().holdSince(tagPrefix(entry), head, id(entry.getCommit()));
+        if (merged != null) {
+            repository.refs().hold(tagPrefix(entry) + "/merged", merged);
+        }
     }
 
     /** Deletes the tags that no record needs. They are listed first, so the record of each one is seen unless it is gone for good. */

@@ -168,7 +168,7 @@ final class Keeper {
         private @Nullable List<Entry> releasedFor;
         private long releasedNanos;
         private long retriedNanos = SystemCalls.nanoTime() - RETRY_NANOS;
-        private String logged = "";
+        private boolean hasWarned;
 
         @Override
         public void run() {
@@ -212,9 +212,9 @@ final class Keeper {
                 releasedNanos = now;
             }
             forgetEnded(round);
-            if (round.open().isEmpty()) {
-                logged = "";
-            }
+            hasWarned &= !faults.isEmpty()
+                    || round.landed().stream()
+                            .anyMatch(entry -> !entry.getProblem().isEmpty());
             return round.landed().stream()
                     .filter(entry -> entry.getState() == Entry.State.WAITING && keeps(entry) && faults.isEmpty())
                     .mapToLong(entry -> Math.min(
@@ -224,10 +224,11 @@ final class Keeper {
                     .orElse(POLL_NANOS);
         }
 
+        /** Logs the first fault of a row. */
         private void log(Throwable fault) {
-            if (!repository.isClosed() && !logged.equals(fault.toString())) {
-                logged = fault.toString();
-                LOG.warn("Cannot keep the deadlines of commits; trying again: {}", logged);
+            if (!repository.isClosed() && !hasWarned) {
+                hasWarned = true;
+                LOG.warn("Cannot keep the deadlines of commits; trying again: {}", fault.toString());
             }
         }
     }

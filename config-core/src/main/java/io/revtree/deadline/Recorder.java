@@ -1,6 +1,5 @@
 package io.revtree.deadline;
 
-import io.revtree.ConfigException;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.UnreadableTreeException;
@@ -15,24 +14,21 @@ import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.ledger.Ledgers;
-import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.repository.Repository;
 import io.revtree.repository.Schemas;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
-import io.revtree.store.StoreException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Records each commit with a deadline before it goes out, and hands it to the keeper. Thread-safe. */
 final class Recorder implements DeadlineGuard {
-    private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
+
     private static final int SUBJECT_CHARS_MAX = 200;
 
     private final Repository repository;
@@ -58,13 +54,7 @@ final class Recorder implements DeadlineGuard {
     @Override
     public Draft commit(Branch branch, CommitInfo info, CommitAttempt attempt, Function<CommitAttempt, Draft> commit) {
         checkDeadline(branch, info);
-        Recorded recorded = new Recorded(branch, info, attempt);
-        Draft landed = commit.apply(recorded);
-        Entry entry = recorded.entry;
-        if (entry != null && landed.next() != landed.base()) {
-            holdForOlderPrograms(entry, landed.next().commit());
-        }
-        return landed;
+        return commit.apply(new Recorded(branch, info, attempt));
     }
 
     private void checkDeadline(Branch branch, CommitInfo info) {
@@ -117,25 +107,16 @@ final class Recorder implements DeadlineGuard {
         }
     }
 
-    /** Tags the commit itself, because a running pruner of release 0.2 keeps only tagged commits, and not those after them. */
-    private void holdForOlderPrograms(Entry entry, CommitObject commit) {
-        try {
-            records.hold(entry, "/commit", commit);
-        } catch (ConfigException | StoreException e) {
-            LOG.debug("commit {} is only held by the tag of its parent", commit.id(), e);
-        }
-    }
-
     /** An attempt that is recorded anew on each head. */
     private final class Recorded implements CommitAttempt {
         private final Branch branch;
         private final CommitInfo info;
         private final CommitAttempt attempt;
 
-        /** The commit that the newest draft has merged, and the newest record. */
+        /** The commit that the newest draft has merged. */
         private volatile @Nullable CommitObject merged;
 
-        private volatile @Nullable Entry entry;
+        private final AtomicInteger attempts = new AtomicInteger();
 
         Recorded(Branch branch, CommitInfo info, CommitAttempt attempt) {
             this.branch = branch;
@@ -165,10 +146,10 @@ final class Recorder implements DeadlineGuard {
             Deadline deadline = Objects.requireNonNull(info.deadline());
             CommitObject commit = draft.next().commit();
             CommitObject second = merged;
-            Entry previous = entry;
+
             Entry.Builder next = Entry.newBuilder()
                     .setTransaction(info.transaction().toString())
-                    .setAttempt(previous == null ? 1 : previous.getAttempt() + 1)
+                    .setAttempt(attempts.incrementAndGet())
                     .setBranch(branch.name())
                     .setHead(DeadlineRecords.bytes(draft.base().commit().id()))
                     .setBirth(draft.base().birth())
@@ -183,15 +164,11 @@ final class Recorder implements DeadlineGuard {
                 next.setMerged(DeadlineRecords.bytes(second.id()));
             }
             Entry written = next.build();
-            entry = written;
 
             records.put(written);
             // From here on, the commit may land even if this thread never hears of it.
             keeper.adopt(written.getTransaction());
-            records.hold(written, SideRefs.SINCE, draft.base().commit());
-            if (second != null) {
-                records.hold(written, "/merged", second);
-            }
+            records.hold(written, draft.base().commit(), second);
         }
 
         @Override

@@ -1,13 +1,11 @@
 package io.revtree.deadline;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.DeletedBranch;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.refs.HeadRef;
 import io.revtree.repository.Repository;
-import io.revtree.store.BlobId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -56,15 +54,7 @@ final class Whereabouts {
 
     /** Returns whether a head has the commit of a record along its first parents. */
     static boolean has(Commits commits, CommitObject head, Entry entry) {
-        BlobId id = DeadlineRecords.id(entry.getCommit());
-        CommitObject commit;
-        try {
-            commit = commits.find(id);
-        } catch (CorruptObjectException e) {
-            // A try that loses the race for the branch still writes its commit, perhaps just now. Real damage throws
-            // again.
-            commit = commits.find(id);
-        }
+        CommitObject commit = commits.find(DeadlineRecords.id(entry.getCommit()));
         return commit != null && commits.isFirstParentAncestor(commit, head);
     }
 

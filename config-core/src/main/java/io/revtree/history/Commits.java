@@ -408,7 +408,7 @@ public final class Commits {
             if (store.readBlobs(List.of(id)).isEmpty()) {
                 return null;
             }
-            throw e;
+            return read(id); // it is damaged, or was written just now
         }
     }
 }

@@ -194,6 +194,26 @@ public final class RefLifecycle {
                 "tag '" + name + "' was moved by others " + TRIES_MAX + " times in a row; try again");
     }
 
+    /** Sets a side tag. It is set again if a collection rolls its pending value back. */
+    public void hold(String name, CommitObject commit) {
+        boolean unused = tag(name, commit, Duration.ZERO, named -> true);
+    }
+
+    /**
+     * Sets a side tag that keeps a head and all later commits of its branch, before a commit goes out on that head. A pruner of release
+     * 0.2 sees an ordinary tag, so the tag also stays pending for that commit.
+     *
+     * @param name the name without its end, {@link SideRefs#SINCE}
+     */
+    public void holdSince(String name, CommitObject head, BlobId next) {
+        hold(name + SideRefs.SINCE, head);
+        String ref = TagRef.PREFIX + name + SideRefs.SINCE;
+        byte[] held = store.readRef(ref);
+        // The tag is only deleted meanwhile if the commit cannot land any more.
+        boolean unused = held != null
+                && writer.move(ref, held, TagRef.pending(head.id(), next, 0).value());
+    }
+
     private byte @Nullable [] moved(String ref, byte[] held, byte[] next) {
         return writer.move(ref, held, next) ? next : null;
     }

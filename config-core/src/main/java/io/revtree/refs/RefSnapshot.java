@@ -162,7 +162,7 @@ public final class RefSnapshot {
     /** Returns the commits that side tags keep together with all later commits of their branches. */
     public Set<BlobId> heldSince() {
         Map<String, BlobId> named = tags();
-        named.keySet().removeIf(ref -> !SideRefs.isSide(ref) || !ref.endsWith(SideRefs.SINCE));
+        named.keySet().removeIf(ref -> !SideRefs.holdsSince(ref));
         return new LinkedHashSet<>(named.values());
     }
 
@@ -196,12 +196,13 @@ public final class RefSnapshot {
      */
     public Set<BlobId> pending() {
         Set<BlobId> commits = expiringCommits(ExpiringRef::pending);
-        for (TagRef tag : tags.values()) {
+        tags.forEach((ref, tag) -> {
             BlobId pending = tag.pending();
-            if (pending != null) {
+            // A tag that holds the later commits anyway stays pending only for older programs.
+            if (pending != null && !(SideRefs.holdsSince(ref) && tag.commit() != null)) {
                 commits.add(pending);
             }
-        }
+        });
         heads.values().stream().filter(HeadRef::isPending).map(HeadRef::commit).forEach(commits::add);
         return commits;
     }

@@ -46,6 +46,11 @@ public final class SideRefs {
         return isSideHead(ref) || ref.startsWith(TAGS);
     }
 
+    /** Returns whether a ref is a side tag that keeps the later commits of a branch too. */
+    static boolean holdsSince(String ref) {
+        return ref.startsWith(TAGS) && ref.endsWith(SINCE);
+    }
+
     /** Returns whether a ref is that of a side branch. */
     public static boolean isSideHead(String ref) {
         return ref.startsWith(HEADS);
