@@ -187,6 +187,8 @@ class PlanScenarioTest {
         assertThat(conflict.out())
                 .contains("! config/devices/a.yaml:2:7: /devices/a vlan: base 1, ours 99, theirs 2\n");
         assertThat(conflict.err()).contains("1 conflict; change.plan was not written", "--take");
+        assertThat(run("apply config").out())
+                .isEqualTo("! config/devices/a.yaml:2:7: /devices/a vlan: base 1, ours 99, theirs 2\n");
 
         device("b", "# too high\nvlan: 5000");
         Result violation = run("plan config --out change.plan --take theirs");

@@ -142,6 +142,38 @@ final class Shell {
         assertThat(editing(Slips.YAML.get(0), "/devices/a").code()).isOne();
     }
 
+    /**
+     * Exports a folder, and applies a new secret of the device {@code a} by a saved plan. Before that, its file has plain secrets and one
+     * in so many slips.
+     */
+    void useFolder(Path folder, int step) throws IOException {
+        Files.createDirectory(folder);
+        String config = folder.resolve("config").toString();
+        String plan = folder.resolve("plan").toString();
+        Path file = Path.of(config, "devices", "a.yaml");
+        assertThat(run("", "export", "--dir", config, "--split", "/devices/*").code())
+                .isZero();
+
+        Files.writeString(file, new Attempt("a", Fate.COMMITTED, "main").yaml());
+        refused("", List.of("apply", config));
+        refused("", List.of("export", "--dir", config));
+        refused("", List.of("plan", config, "--out", plan));
+        for (String slip : every(step, Slips.YAML).toList()) {
+            Files.writeString(file, slip);
+            refused("", List.of("plan", config, "--out", plan));
+        }
+
+        Files.writeString(
+                file,
+                "password: "
+                        + run(Attempt.SECRET, "seal", "/devices/a", "password").out());
+        assertThat(run("", "plan", config, "--out", plan, "--format", "markdown")
+                        .out())
+                .contains("password");
+        run("", "apply", plan).commit();
+        evidence.add(Place.EXPORTS, Contents.of(folder));
+    }
+
     private void refused(String stdin, List<String> arguments) {
         assertThat(run(stdin, arguments).code()).as("%s < %s", arguments, stdin).isIn(1, 2);
     }

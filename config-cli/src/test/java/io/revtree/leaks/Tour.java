@@ -174,6 +174,7 @@ final class Tour {
             if (IS_LONG) {
                 shell.slipInCommands();
             }
+            shell.useFolder(folder.resolve("git"), IS_LONG ? 1 : SHORT_STEP);
             http.slip();
             rpc.slip(new Attempt("a", Fate.COMMITTED, "main"));
             createOthers(library);

@@ -5,6 +5,7 @@ import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.FieldPath;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.value.ShortSecrets;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,28 +39,36 @@ public final class ConflictLines {
         this.out = out;
     }
 
-    /** Prints the conflicts, and returns the number of lines. Conflicts within one JSON value share a line. */
-    public int print(List<Conflict> conflicts) {
-        List<String> lines = conflicts.stream()
-                .map(conflict -> out.style().conflict("! " + place(conflict)) + ": " + sides(conflict, json))
-                .distinct()
-                .toList();
+    /** Prints the lines of {@link #located} with colours, and returns their number. */
+    public int print(List<Conflict> conflicts, Function<Conflict, @Nullable SourceLocation> locator) {
+        List<String> lines = lines(conflicts, json, locator, out.style()::conflict);
         lines.forEach(out::line);
         return lines.size();
     }
 
     /**
-     * Returns the lines of conflicts without colours, each with the location of its value in a file.
+     * Returns the lines of conflicts without colours, each with the location of its value in a file. Conflicts within one JSON value share
+     * a line.
      *
      * @param locator returns the location of a conflict; null if no file has the value
      */
     public static List<String> located(
             List<Conflict> conflicts, Json json, Function<Conflict, @Nullable SourceLocation> locator) {
+        return lines(conflicts, json, locator, UnaryOperator.identity());
+    }
+
+    private static List<String> lines(
+            List<Conflict> conflicts,
+            Json json,
+            Function<Conflict, @Nullable SourceLocation> locator,
+            UnaryOperator<String> color) {
         Map<String, String> lines = new LinkedHashMap<>();
         for (Conflict conflict : conflicts) {
-            lines.computeIfAbsent(place(conflict) + ": " + sides(conflict, json), line -> {
+            String place = place(conflict);
+            String sides = ": " + sides(conflict, json);
+            lines.computeIfAbsent(place + sides, unused -> {
                 SourceLocation location = locator.apply(conflict);
-                return "! " + (location == null ? "" : location + ": ") + line;
+                return color.apply("! " + (location == null ? "" : Text.plain(location + ": ")) + place) + sides;
             });
         }
         return List.copyOf(lines.values());

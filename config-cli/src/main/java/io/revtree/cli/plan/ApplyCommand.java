@@ -2,6 +2,7 @@ package io.revtree.cli.plan;
 
 import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
+import io.revtree.Conflict;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
@@ -146,5 +147,10 @@ public final class ApplyCommand extends CommitCommand {
     @Override
     protected @Nullable SourceLocation locate(Violation violation) {
         return files == null ? null : files.locate(violation);
+    }
+
+    @Override
+    protected @Nullable SourceLocation locate(Conflict conflict) {
+        return files == null ? null : files.locate(conflict.path(), conflict.field());
     }
 }

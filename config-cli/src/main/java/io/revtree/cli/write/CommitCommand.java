@@ -2,6 +2,7 @@ package io.revtree.cli.write;
 
 import io.revtree.Commit;
 import io.revtree.ConfigPreview;
+import io.revtree.Conflict;
 import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
@@ -137,6 +138,11 @@ public abstract class CommitCommand extends ServiceCommand {
         return null;
     }
 
+    /** Returns where the files of the command have the value of a conflict; null if none has it. */
+    protected @Nullable SourceLocation locate(Conflict conflict) {
+        return null;
+    }
+
     /**
      * Makes a write, and prints its outcome or the reasons of its refusal. If this process keeps the deadline of the commit, this returns
      * once the commit is confirmed, and throws if it is taken back.
@@ -153,7 +159,7 @@ public abstract class CommitCommand extends ServiceCommand {
                         });
             }
         } catch (MergeConflictException e) {
-            int count = new ConflictLines(tree.json(), out).print(e.conflicts());
+            int count = new ConflictLines(tree.json(), out).print(e.conflicts(), this::locate);
             out.flush();
             throw new CommandFault(
                     Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictAdvice(), e);
