@@ -81,7 +81,8 @@ final class FolderMerge {
                 + (places.size() > SHOWN_MAX ? " and " + (places.size() - SHOWN_MAX) + " more" : "");
         String reason = base.origin() == FolderReport.Base.NONE
                 ? "the folder was never applied to this branch, and the tree keeps no commit from which it was exported"
-                : "the patterns of the folder did not cover them before";
+                : "the patterns of the folder did not cover them before, or another folder has the same name and needs"
+                        + " its own";
         throw new FolderException(
                 FaultKind.CONFLICT,
                 null,

@@ -5,7 +5,6 @@ import io.revtree.apply.Coverage.Position;
 import io.revtree.collection.EditOwner;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.prolly.Difference;
-import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.tree.Child;
@@ -197,40 +196,43 @@ final class Sides {
             return Made.ABSENT;
         }
         Node ofBase = whole(stored, head);
-        String pattern = at.now.pattern();
-        boolean isEmpty = pattern != null && !usedPatterns.contains(pattern) && !options.allowsEmpty();
-        if ((options.prunes() && !isEmpty) || !hasFile(at.now, head)) {
+        Set<String> patterns = new LinkedHashSet<>();
+        addPatterns(at.now, head, patterns);
+        List<String> empty = patterns.stream()
+                .filter(pattern -> !options.allowsEmpty() && !usedPatterns.contains(pattern))
+                .toList();
+        if (patterns.isEmpty() || (options.prunes() && empty.isEmpty())) {
             return new Made(ofBase, null);
         }
         removals.add(at.place.toString());
-        if (pattern != null && isEmpty) {
-            emptyPatterns.add(pattern);
-        }
+        emptyPatterns.addAll(empty);
         return new Made(ofBase, ofBase);
     }
 
-    /** Returns whether a node or one below it matches a pattern. */
-    private static boolean hasFile(Position position, @Nullable Node node) {
-        if (node == null || position.isFile()) {
-            return node != null;
+    /** Collects the pattern of a node, or else those of the topmost nodes below it that match one. */
+    private static void addPatterns(Position position, @Nullable Node node, Set<String> patterns) {
+        if (node == null) {
+            return;
+        }
+        String pattern = position.pattern();
+        if (pattern != null) {
+            patterns.add(pattern);
+            return;
         }
         for (ChildField field : node.type().children()) {
             if (!position.leadsInto(field)) {
                 continue;
             }
-            if (!field.isContainer() && hasFile(position.below(field, null), node.single(field))) {
-                return true;
+            if (!field.isContainer()) {
+                addPatterns(position.below(field, null), node.single(field), patterns);
             }
             Container children = node.container(field);
-            Iterator<MapEntry<Node>> entries = children == null ? null : children.entries(null);
-            while (entries != null && entries.hasNext()) {
-                MapEntry<Node> child = entries.next();
-                if (hasFile(position.below(field, child.key()), child.value())) {
-                    return true;
-                }
+            if (children != null) {
+                children.entries(null)
+                        .forEachRemaining(
+                                child -> addPatterns(position.below(field, child.key()), child.value(), patterns));
             }
         }
-        return false;
     }
 
     /** Gives two nodes, which have the children of the head, those of their sides. */

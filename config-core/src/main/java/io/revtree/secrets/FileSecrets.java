@@ -39,7 +39,7 @@ public final class FileSecrets {
                             .filter(value -> !stored.contains(value.withContext()))
                             .toList(),
                     "the files have secrets that are not sealed with the key of the branch",
-                    "export the folder again, or seal the values anew with revtree seal");
+                    "export the folder again with --force, or seal the values anew with revtree seal");
         }
         return trimmed;
     }

@@ -128,6 +128,18 @@ class MergingFoldersTest extends Applying {
     }
 
     @Test
+    void theNodesOfAPatternWithoutAFileDoNotGoWithTheNodeAboveThem() {
+        other.add(A + "/probes", probe("p"));
+        export("/", PROBES);
+        files.clear();
+        files.put("/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
+
+        assertThat(plan(root, new ApplyOptions(true, false, false))).containsExactly("listed " + A);
+        assertThat(report().emptyPatterns()).containsExactly(PROBES);
+        assertThat(plan(root, new ApplyOptions(true, false, true))).contains("REMOVE " + A);
+    }
+
+    @Test
     void aNodeThatBothAddedMergesByFieldAndKeepsTheChildrenOfTheTree() {
         export(LISTENERS, PROBES);
         other.add(
@@ -202,7 +214,7 @@ class MergingFoldersTest extends Applying {
         patterns = List.of(LISTENERS, PROBES);
         assertThat(plan(root, all)).containsExactly("drift ADD " + B);
         edit(B, 2);
-        assertThatThrownBy(this::plan).hasMessageContainingAll(B, "did not cover");
+        assertThatThrownBy(this::plan).hasMessageContainingAll(B, "did not cover", "the same name");
     }
 
     @Test
