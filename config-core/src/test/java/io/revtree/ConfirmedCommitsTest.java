@@ -305,6 +305,16 @@ class ConfirmedCommitsTest extends WaitingCommits {
     }
 
     @Test
+    void theOutcomeOfACollectedCommitIsFoundByItsFirstDigits() {
+        String id = waitingVersion("2");
+        bob().rollback(id);
+        other.prune(NEWEST);
+        other.collectGarbage();
+
+        assertThat(later(0).confirmations().status(id.substring(0, 6)).state()).isEqualTo(State.TAKEN_BACK);
+    }
+
+    @Test
     void onlyTheLastHundredOutcomesAreRemembered() {
         String first = waitingVersion("first");
         bob().confirm(first);

@@ -211,7 +211,9 @@ class TakingBackTest extends WaitingCommits {
                 .rollback(id));
 
         assertThat(version()).isEqualTo("bad");
-        assertThat(wayBack.message()).endsWith("These violations remain:\n  /adapters/0 version: the version is bad");
+        assertThat(wayBack.message())
+                .endsWith(
+                        "These violations remain, for which any other commit would be refused:\n  /adapters/0 version: the version is bad");
     }
 
     @Test

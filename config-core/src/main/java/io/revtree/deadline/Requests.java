@@ -7,6 +7,7 @@ import io.revtree.FaultKind;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.deadline.DeadlineProtos.Entry.State;
 import io.revtree.history.CommitObject;
+import io.revtree.refs.RefName;
 import io.revtree.repository.Repository;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Deadline;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /** The requests of one caller about commits with deadlines. Thread-safe. */
 final class Requests implements Confirmations {
     private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
-    private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{8,64}");
+    private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{" + RefName.ID_DIGITS_MIN + ",64}");
     private static final int LISTED_MAX = 10;
 
     private final Repository repository;

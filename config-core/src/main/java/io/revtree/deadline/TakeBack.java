@@ -100,7 +100,7 @@ final class TakeBack implements CommitAttempt {
             listing.add((each.path() + " " + each.field()).strip() + ": " + each.message());
         }
         listing.addUnknown(findings.count() - findings.listed().size());
-        return listing.under("These violations remain:");
+        return listing.under("These violations remain, for which any other commit would be refused:");
     }
 
     private WayBack wayTo(BranchHead head) {

@@ -13,7 +13,7 @@ public final class RefName {
     public static final int BYTES_MAX = 200;
 
     /** Fewest digits of an id that name a commit. */
-    static final int ID_DIGITS_MIN = 6;
+    public static final int ID_DIGITS_MIN = 6;
 
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{" + ID_DIGITS_MIN + ",64}");
 

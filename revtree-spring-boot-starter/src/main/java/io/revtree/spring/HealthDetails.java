@@ -1,5 +1,6 @@
 package io.revtree.spring;
 
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.status.DeadlineStatus;
 import java.util.LinkedHashMap;
@@ -27,13 +28,17 @@ final class HealthDetails {
         if (!states.isEmpty()) {
             details.put("reconcilers", states);
         }
-        List<String> overdue = root.confirmations().unconfirmed().stream()
-                .filter(DeadlineStatus::isOverdue)
-                .limit(OVERDUE_MAX)
-                .map(status -> status.commit().toString())
-                .toList();
-        if (!overdue.isEmpty()) {
-            details.put("overdueCommits", overdue);
+        try {
+            List<String> overdue = root.confirmations().unconfirmed().stream()
+                    .filter(DeadlineStatus::isOverdue)
+                    .limit(OVERDUE_MAX)
+                    .map(status -> status.commit().toString())
+                    .toList();
+            if (!overdue.isEmpty()) {
+                details.put("overdueCommits", overdue);
+            }
+        } catch (ConfigException e) {
+            details.put("deadlines", "the records cannot be read: " + e.getMessage());
         }
         return details;
     }

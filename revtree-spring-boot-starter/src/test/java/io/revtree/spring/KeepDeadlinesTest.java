@@ -66,6 +66,16 @@ class KeepDeadlinesTest {
     }
 
     @Test
+    void damagedRecordsAreADetailOfAHealthyApplication() {
+        String ref = "heads/~deadlines";
+        assertThat(store.compareAndSetRef(ref, store.readRef(ref), new byte[] {-1}))
+                .isTrue();
+
+        application.run(context -> assertThat(HealthDetails.of(context.getBean(ConfigRoot.class), null))
+                .containsKey("deadlines"));
+    }
+
+    @Test
     void withThePropertyTheCommitIsTakenBack() {
         application.withPropertyValues("revtree.keep-deadlines=true").run(context -> {
             ConfigRoot root = context.getBean(ConfigRoot.class);
