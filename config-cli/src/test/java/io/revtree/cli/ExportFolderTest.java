@@ -177,9 +177,9 @@ class ExportFolderTest {
     void aReaderAtAServerExportsAgain() throws IOException {
         try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
             revtree = served.client().with("REVTREE_TOKEN", served.reader());
-            export("--split", "/devices/*").succeeds();
+            assertThat(export("--split", "/devices/*").err()).contains("cannot be kept: rita has the role read");
             served.client().run("set", "/devices/olt-1", "vlan=6").commit();
-            export().prints("1 file written, 0 removed, 1 unchanged");
+            assertThat(export().out()).isEqualToIgnoringNewLines("1 file written, 0 removed, 1 unchanged");
             Map<String, String> exported = files();
             served.client().run("set", "/", "name=uncovered").commit();
             export().prints("0 files written, 0 removed, 2 unchanged");

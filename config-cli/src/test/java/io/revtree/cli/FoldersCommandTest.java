@@ -43,6 +43,22 @@ class FoldersCommandTest {
     }
 
     @Test
+    void anExportThroughAServerKeepsItsCommitUnlessTheTokenOnlyReads(@TempDir Path folder) throws IOException {
+        try (ServedTree served = new ServedTree(folder, "main")) {
+            served.client()
+                    .run("export", "--dir", folder.resolve("kept").toString(), "--split", "/devices/*")
+                    .succeeds();
+            Result ofReader = served.client()
+                    .with("REVTREE_TOKEN", served.reader())
+                    .run("export", "--dir", folder.resolve("read").toString(), "--split", "/devices/*");
+
+            assertThat(ofReader.code()).isZero();
+            assertThat(ofReader.err()).contains("a prune before the first apply can drop the exported commit");
+            assertThat(served.direct().run("folders").succeeds().out()).matches("kept [0-9a-f]{12} exported\\R");
+        }
+    }
+
+    @Test
     void aBaseWithDriftSurvivesTheRenamingOfAField(@TempDir Path folder) {
         String proto = """
                 syntax = "proto3";

@@ -46,15 +46,6 @@ public interface TreeHead extends TreeState {
     FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress);
 
     /**
-     * Keeps the commit of this state from prunes, as the base of a folder that was exported from it, until the folder is applied or
-     * exported again.
-     *
-     * @param folder the name of the folder
-     * @return whether the commit is kept; false at a server, and in a tree of format version 1
-     */
-    boolean keepExport(String folder);
-
-    /**
      * Seals a value for one field with the key of the branch, and commits nothing. The node need not exist.
      *
      * @param plain the bytes of the value; those of a string in UTF-8

@@ -129,6 +129,15 @@ public interface TreeService {
      */
     Confirmations confirmations();
 
+    /**
+     * Keeps a commit from prunes, as the base of a folder that was exported from it, until the folder is applied or exported again.
+     *
+     * @param folder the name of the folder
+     * @param revision the exported commit
+     * @return whether the commit is kept; false in a tree of format version 1
+     */
+    boolean keepExport(String folder, String revision);
+
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);
 

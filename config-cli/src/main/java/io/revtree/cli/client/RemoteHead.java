@@ -44,11 +44,6 @@ final class RemoteHead extends RemoteState implements TreeHead {
     }
 
     @Override
-    public boolean keepExport(String folder) {
-        return false;
-    }
-
-    @Override
     public String seal(String path, FieldPath field, ByteString plain) {
         return connection.json(
                 new ApiRequest("POST", "/v1/seal")

@@ -267,6 +267,13 @@ public final class ServerClient implements TreeService, AutoCloseable {
     }
 
     @Override
+    public boolean keepExport(String folder, String revision) {
+        return connection.json(
+                new ApiRequest("POST", "/v1/exports").with("name", folder).with("rev", revision),
+                answer -> answer.get("kept").getAsBoolean());
+    }
+
+    @Override
     public Reconcilers reconcilers() {
         return new RemoteReconcilers(checked(), answers);
     }

@@ -1,6 +1,7 @@
 package io.revtree.cli.read;
 
 import io.revtree.CommitId;
+import io.revtree.ConfigException;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.FolderExport;
 import io.revtree.cli.format.Format;
@@ -106,14 +107,12 @@ public final class ExportCommand extends RevealingCommand {
                 + result.unchanged() + " unchanged");
     }
 
-    /** Keeps an exported head from prunes. The export itself only reads, so that it works beside a writer. */
+    /** Keeps an exported commit from prunes. The export itself only reads, so that it works beside a writer. */
     private void keep(CommitId commit, String folder) {
         try (TreeConnection tree = openToWrite()) {
-            if (tree.head().commit().id().equals(commit)) {
-                boolean unused = tree.head().keepExport(folder);
-            }
-        } catch (StoreException e) {
-            note("a prune before the first apply can drop the exported commit, since the store cannot be written: "
+            boolean unused = tree.service().keepExport(folder, commit.toString());
+        } catch (ConfigException | StoreException e) {
+            note("a prune before the first apply can drop the exported commit, since it cannot be kept: "
                     + e.getMessage());
         }
     }

@@ -117,6 +117,15 @@ public enum RefsResource {
         });
     }
 
+    /** Keeps {@code rev} from prunes for the folder {@code name}, which was exported from it. */
+    static Reply keepExport(Call call) {
+        String folder = call.parameters().required("name");
+        String revision = call.parameters().required("rev");
+        call.parameters().refuseOthers();
+        boolean isKept = call.tree().keepExport(folder, revision);
+        return Reply.object(out -> out.name("kept").value(isKept));
+    }
+
     private static Reply reply(Commit commit) {
         return Reply.json(out -> TreeJson.commit(out, commit))
                 .tagged(commit.id().toString());

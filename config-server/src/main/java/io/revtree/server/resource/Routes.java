@@ -68,6 +68,7 @@ public final class Routes {
                 new Route("POST", "/v1/undo", WRITE, CommitsResource::undo),
                 new Route("POST", "/v1/plan", READ, CommitsResource::plan),
                 new Route("POST", "/v1/apply", WRITE, CommitsResource::apply),
+                new Route("POST", "/v1/exports", WRITE, RefsResource::keepExport),
                 new Route("GET", "/v1/unconfirmed", READ, DeadlinesResource::list),
                 new Route("GET", "/v1/deadline", READ, DeadlinesResource::status),
                 new Route("POST", "/v1/confirm", WRITE, DeadlinesResource::confirm),

@@ -70,11 +70,6 @@ final class BranchHead extends SnapshotState implements TreeHead {
     }
 
     @Override
-    public boolean keepExport(String folder) {
-        return root.folders().keepExport(folder, commit().id());
-    }
-
-    @Override
     public String seal(String path, FieldPath field, ByteString plain) {
         if (plain.size() > SEALED_BYTES_MAX) {
             throw RequestException.unfit("the value has more than " + SEALED_BYTES_MAX + " bytes; seal a smaller one");

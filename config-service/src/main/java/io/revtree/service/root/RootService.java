@@ -215,6 +215,11 @@ public final class RootService implements TreeService {
     }
 
     @Override
+    public boolean keepExport(String folder, String revision) {
+        return root.folders().keepExport(folder, root.at(revision).commit().id());
+    }
+
+    @Override
     public Schema schemaOf(Descriptor type) {
         return root.schemaOf(type);
     }
