@@ -70,7 +70,7 @@ class SchemaFolderTest {
 
     /** Compiles the printed files; returns the warnings. */
     private String compile(List<String> names) throws IOException, InterruptedException {
-        for (String name : List.of("any", "descriptor", "empty", "field_mask", "timestamp")) {
+        for (String name : List.of("any", "descriptor", "duration", "empty", "field_mask", "timestamp")) {
             String file = "google/protobuf/" + name + ".proto";
             revtree.file("standard/" + file, CommandLineRun.resource("/" + file));
         }
