@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.DurationProto;
 import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -42,6 +43,7 @@ final class GrpcServices {
             DescriptorProtos.getDescriptor(),
             EmptyProto.getDescriptor(),
             FieldMaskProto.getDescriptor(),
+            DurationProto.getDescriptor(),
             TimestampProto.getDescriptor()
         };
         try {
