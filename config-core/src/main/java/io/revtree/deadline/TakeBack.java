@@ -26,8 +26,6 @@ final class TakeBack implements CommitAttempt {
     /** Number of commits that may be left to replay while other commits wait. */
     private static final int BEHIND_MAX = 100;
 
-    private static final int CATCH_UPS_MAX = 10;
-
     private final Repository repository;
     private final DeadlineRecords records;
     private final Branch branch;
@@ -49,14 +47,7 @@ final class TakeBack implements CommitAttempt {
     /** Returns the commit that took the target back, whoever made it; null if the target is a merge that somebody has made for good. */
     @Nullable
     CommitObject run() {
-        for (int i = 0;
-                i < CATCH_UPS_MAX
-                        && wayTo(branch.refresh()).sequence() + BEHIND_MAX
-                                < branch.refresh().commit().sequence()
-                        && done == null;
-                i++) {
-            // Other commits go on while most of the history is replayed.
-        }
+        catchUp();
         CommitInfo info = new CommitInfo(
                 target.takeBackTransaction(),
                 target.author(),
@@ -101,6 +92,17 @@ final class TakeBack implements CommitAttempt {
         }
         listing.addUnknown(findings.count() - findings.listed().size());
         return listing.under("These violations remain, for which any other commit would be refused:");
+    }
+
+    /** Replays most of the history while other commits go on, for as long as that gains on them. */
+    private void catchUp() {
+        long behind = Long.MAX_VALUE;
+        long before;
+        do {
+            before = behind;
+            long reached = wayTo(branch.refresh()).sequence();
+            behind = branch.refresh().commit().sequence() - reached;
+        } while (done == null && behind > BEHIND_MAX && behind < before - before / 4);
     }
 
     private WayBack wayTo(BranchHead head) {

@@ -193,22 +193,22 @@ final class WayBack {
         }
         Collections.reverse(line);
 
-        // This reads the changes of a batch together. Their verdicts may be outdated by the time that each commit is
-        // replayed.
+        // The changes of a batch are read together. Their verdicts hold until a commit alters the difference.
         List<Integer> steps = IntStream.range(1, line.size()).boxed().toList();
-        if (steps.size() > 1) {
-            var unused = repository.reader().together(steps, i -> meets(line.get(i - 1), line.get(i)));
+        Replay judgedBy = without;
+        var verdicts = repository.reader().together(steps, i -> meets(line.get(i - 1), line.get(i)));
+        for (int i : steps) {
+            replay(line.get(i - 1), line.get(i), without != judgedBy || !Boolean.FALSE.equals(verdicts.get(i - 1)));
         }
-        steps.forEach(i -> replay(line.get(i - 1), line.get(i)));
         reached = newest;
     }
 
-    private void replay(CommitObject parent, CommitObject commit) {
+    private void replay(CommitObject parent, CommitObject commit, boolean mayMeet) {
         // A commit behind pruned ones stands for these too, so it cannot be left out.
         boolean isWhole = parent.sequence() == commit.sequence() - 1;
         boolean isTarget = isWhole && commit.id().equals(target.id());
         boolean isSkipped = isWhole && (takenBack.contains(commit.sequence()) || skipped.contains(commit.takesBack()));
-        if (!isTarget && !isSkipped && !meets(parent, commit)) {
+        if (!isTarget && !isSkipped && !(mayMeet && meets(parent, commit))) {
             return;
         }
         Tree before = tree(parent);
