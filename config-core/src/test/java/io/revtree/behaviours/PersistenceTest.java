@@ -3,8 +3,14 @@ package io.revtree.behaviours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Commit;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.MergeChoice;
+import io.revtree.Retention;
 import io.revtree.RevisionId;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
 import io.revtree.sample.Description;
 import io.revtree.sample.Flow;
 import io.revtree.sample.Flows;
@@ -13,6 +19,7 @@ import io.revtree.sample.LogLevel;
 import io.revtree.sample.LogicalDevice;
 import io.revtree.sample.LogicalPort;
 import io.revtree.sample.Voltha;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,6 +56,34 @@ class PersistenceTest extends TreeTestBase {
         assertThat(again.tags()).containsExactly(Map.entry("original", original), Map.entry("pumped", pumped));
         assertThat(again.at("original").getDeep("/")).isEqualTo(base());
         assertThat(again.log()).containsExactlyElementsOf(log).hasSize(3 + 2 * CHILDREN);
+    }
+
+    @Test
+    void aRestartAndAPrunePreserveAWaitingCommitAndTheBaseOfItsFolder() {
+        ConfigRoot root = create(base());
+        Folder files = new Folder(
+                "config",
+                List.of("/adapters/*"),
+                root.head().commit().id(),
+                Map.of("/adapters/0", adapter("0", "files"), "/adapters/1", adapter("1")));
+        apply(root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))), files);
+        root.update("/adapters/1", adapter("1", "first"));
+        root.update("/adapters/1", adapter("1", "hotfix"));
+
+        ConfigRoot again = restart();
+        again.prune(Retention.lastCommits(1).grace(Duration.ZERO));
+        again.collectGarbage();
+        again.confirmations().rollback(null);
+        assertThat(again.get("/adapters/0")).isEqualTo(adapter("0"));
+
+        apply(again, files);
+        assertThat(again.get("/adapters/0")).isEqualTo(adapter("0", "files"));
+        assertThat(again.get("/adapters/1")).isEqualTo(adapter("1", "hotfix"));
+    }
+
+    private static void apply(ConfigBranch branch, Folder files) {
+        branch.prepareApply(files, ApplyOptions.STANDARD, conflict -> MergeChoice.LEAVE, compared -> {})
+                .submit();
     }
 
     private static LogicalDevice logicalDevice(String id) {
