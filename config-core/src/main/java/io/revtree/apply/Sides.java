@@ -78,7 +78,7 @@ final class Sides {
     private final Tree base;
     private final Tree files;
 
-    /** Whether the base has a node that the head and the files both lack, or lacks one that both have. */
+    /** True if the base has a node that the head and the files both lack, or lacks one that both have. */
     private boolean followsHead;
 
     /**

@@ -52,10 +52,10 @@ final class DeadlineModel {
         boolean mayBeConfirmed;
         boolean hasFailed;
 
-        /** How far the recorded deadline has moved. */
+        /** The time by which the recorded deadline has moved. */
         Duration shift = Duration.ZERO;
 
-        /** How far the deadline must have moved, by what callers were told. */
+        /** The time by which the deadline must have moved, by what callers were told. */
         Duration extended = Duration.ZERO;
 
         /** The ends that callers were told of, each with the call that told it. */

@@ -31,7 +31,7 @@ final class Level {
 
     final boolean isContainer;
 
-    /** Whether the node has a file of its own. */
+    /** True if the node has a file of its own. */
     final boolean isFile;
 
     /** The levels of the fields or keys that patterns name. */
