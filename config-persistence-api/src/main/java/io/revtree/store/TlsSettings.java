@@ -95,7 +95,7 @@ public final class TlsSettings {
     }
 
     /**
-     * Returns whether the server ended a TLS handshake without a reason: it closed the connection, or did not answer.
+     * Returns whether the server ended a TLS handshake or session without a reason: it closed the connection, or did not answer.
      * Servers and balancers do so while they restart or are overloaded, so trying again may help. After any other
      * failure, a certificate or a setting must be corrected first.
      *
@@ -113,7 +113,9 @@ public final class TlsSettings {
             // Netty's own exceptions, which have no cause.
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof SSLException
-                    && (message.startsWith("Connection closed while") || message.startsWith("handshake timed out"))) {
+                    && (message.startsWith("Connection closed while")
+                            || message.startsWith("handshake timed out")
+                            || message.equals("SSLEngine closed already"))) {
                 return true;
             }
         }

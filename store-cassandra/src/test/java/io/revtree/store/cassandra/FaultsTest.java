@@ -38,6 +38,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -135,6 +136,13 @@ class FaultsTest {
         Throwable closed = new SSLHandshakeException("Connection closed while SSL/TLS handshake was in progress");
         assertThat(faults.opening(allNodesFailed(new ConnectionInitException("failed to send request", closed))))
                 .isInstanceOf(StoreUnavailableException.class);
+    }
+
+    @Test
+    @DisplayName("a retry can help if the other side closed an established TLS connection before the request")
+    void aClosedConnectionIsTemporary() {
+        Throwable closed = new SSLException("SSLEngine closed already");
+        assertThat(faults.reading(allNodesFailed(closed))).isInstanceOf(StoreUnavailableException.class);
     }
 
     @Test
