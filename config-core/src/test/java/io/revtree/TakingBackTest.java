@@ -205,6 +205,7 @@ class TakingBackTest extends WaitingCommits {
     void checksDoNotStopItAndTheirViolationsAreListed() {
         Sample.set(root, "0", "bad");
         String id = waitingVersion("good");
+        root.close(); // its keeper has no check, and could carry out the decision first
 
         Commit wayBack = result(open(ConfigRoot.builder(store).check(CheckedRoots.NO_BAD_VERSION))
                 .confirmations()
