@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.store.BlobId;
 import java.time.Instant;
 import java.util.List;
 
@@ -28,5 +29,26 @@ public record Commit(
     /** Copies the list of parents. */
     public Commit {
         parents = List.copyOf(parents);
+    }
+
+    /**
+     * Returns this commit for a reader of a part of the tree, who could test a guess of the rest by its hash.
+     *
+     * @param shown the message that the reader gets
+     * @return the commit with a revision of zeros
+     */
+    public Commit withoutRevision(String shown) {
+        return new Commit(
+                id, new RevisionId(BlobId.of(0, 0, 0, 0)), parents, author, shown, time, sequence, transactionId);
+    }
+
+    /**
+     * Returns this commit for a reader who may see nothing of its change.
+     *
+     * @return the commit with its id, parents and sequence; all else is empty or zero
+     */
+    public Commit withPlaceOnly() {
+        return new Commit(id, revision, parents, "", "", Instant.EPOCH, sequence, new TransactionId(0, 0))
+                .withoutRevision("");
     }
 }

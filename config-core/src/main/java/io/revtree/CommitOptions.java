@@ -5,8 +5,12 @@ import io.revtree.history.CommitInfo.Leniency;
 import io.revtree.repository.Settings;
 import io.revtree.secrets.Sealing;
 import io.revtree.status.Deadline;
+import io.revtree.tree.ChangeSearch;
+import io.revtree.tree.Guard;
+import io.revtree.tree.Tree;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD = new CommitOptions(null, null, false, null, Leniency.NONE, true, null);
+    private static final CommitOptions STANDARD =
+            new CommitOptions(null, null, false, null, Leniency.NONE, true, null, null);
 
     private final @Nullable String author;
     private final @Nullable String message;
@@ -24,6 +29,7 @@ public final class CommitOptions {
     private final Leniency leniency;
     private final boolean mayUseKeyring;
     private final @Nullable Deadline deadline;
+    private final @Nullable Guard guard;
 
     private CommitOptions(
             @Nullable String author,
@@ -32,7 +38,9 @@ public final class CommitOptions {
             @Nullable ChangeId expected,
             Leniency leniency,
             boolean mayUseKeyring,
-            @Nullable Deadline deadline) {
+            @Nullable Deadline deadline,
+            @Nullable Guard guard) {
+        this.guard = guard;
         this.deadline = deadline;
         this.mayUseKeyring = mayUseKeyring;
         this.leniency = leniency;
@@ -60,7 +68,7 @@ public final class CommitOptions {
      */
     public CommitOptions author(String name) {
         return new CommitOptions(
-                CommitInfo.checkAuthor(name), message, strict, expected, leniency, mayUseKeyring, deadline);
+                CommitInfo.checkAuthor(name), message, strict, expected, leniency, mayUseKeyring, deadline, guard);
     }
 
     /**
@@ -72,7 +80,7 @@ public final class CommitOptions {
      */
     public CommitOptions message(String text) {
         return new CommitOptions(
-                author, CommitInfo.checkMessage(text), strict, expected, leniency, mayUseKeyring, deadline);
+                author, CommitInfo.checkMessage(text), strict, expected, leniency, mayUseKeyring, deadline, guard);
     }
 
     /**
@@ -82,7 +90,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true, expected, leniency, mayUseKeyring, deadline);
+        return new CommitOptions(author, message, true, expected, leniency, mayUseKeyring, deadline, guard);
     }
 
     /**
@@ -100,7 +108,8 @@ public final class CommitOptions {
                 Objects.requireNonNull(change, ChangeId.ABSENT),
                 leniency,
                 mayUseKeyring,
-                deadline);
+                deadline,
+                guard);
     }
 
     /**
@@ -110,7 +119,8 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions ignoreRules() {
-        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES, mayUseKeyring, deadline);
+        return new CommitOptions(
+                author, message, strict, expected, Leniency.IGNORE_RULES, mayUseKeyring, deadline, guard);
     }
 
     /**
@@ -123,7 +133,7 @@ public final class CommitOptions {
      */
     public CommitOptions keepViolations() {
         return new CommitOptions(
-                author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), mayUseKeyring, deadline);
+                author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), mayUseKeyring, deadline, guard);
     }
 
     /**
@@ -134,7 +144,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions withoutKeyring() {
-        return new CommitOptions(author, message, strict, expected, leniency, false, deadline);
+        return new CommitOptions(author, message, strict, expected, leniency, false, deadline, guard);
     }
 
     /**
@@ -165,7 +175,45 @@ public final class CommitOptions {
                 expected,
                 leniency,
                 mayUseKeyring,
-                Objects.requireNonNull(within, "the deadline is null"));
+                Objects.requireNonNull(within, "the deadline is null"),
+                guard);
+    }
+
+    /**
+     * Returns these options with the rights of the author, as a server has them. Other options cannot remove the guard. The way back
+     * of an unconfirmed commit has none.
+     *
+     * @param rights the guard
+     * @return the changed options
+     */
+    public CommitOptions guardedBy(CommitGuard rights) {
+        Guard.Judge judge = (before, after, changesSchema, skipped) ->
+                rights.judge(new GuardedChange(before, after, changesSchema, skipped));
+        return new CommitOptions(
+                author,
+                message,
+                strict,
+                expected,
+                leniency,
+                mayUseKeyring,
+                deadline,
+                new Guard(rights.visible().set(), judge, rights.note(), Set.of()));
+    }
+
+    private record GuardedChange(Tree before, Tree after, boolean changesSchema, Set<ConfigPath> skipped)
+            implements CommitGuard.Change {
+
+        @Override
+        public @Nullable String firstChange(Region in, Region notIn) {
+            ConfigPath found = ChangeSearch.first(before, after, in.set(), notIn.set(), skipped);
+            return found == null ? null : found.toString();
+        }
+    }
+
+    /** Returns the guard for a new commit; null for none. */
+    @Nullable
+    Guard newGuard() {
+        return guard == null ? null : guard.anew();
     }
 
     @Nullable
@@ -175,7 +223,7 @@ public final class CommitOptions {
 
     /** Returns whether an edit cannot join the commit that a before hook was called for, since that would ignore an option. */
     boolean needsOwnCommit() {
-        return expected != null || deadline != null;
+        return expected != null || deadline != null || guard != null;
     }
 
     /** Returns the keys that a commit may use; null for none. */
@@ -202,11 +250,14 @@ public final class CommitOptions {
         return new CommitInfo(
                 TransactionId.random(),
                 authorOr(root.author()),
-                leniency.noteIn(message == null ? CommitInfo.checkMessage(defaultMessage) : message),
+                CommitInfo.noted(
+                        leniency.noteIn(message == null ? CommitInfo.checkMessage(defaultMessage) : message),
+                        guard == null ? "" : guard.note()),
                 expected,
                 leniency,
                 new Sealing(keyring(root)),
-                deadline);
+                deadline,
+                guard);
     }
 
     boolean isStrict() {
@@ -231,7 +282,8 @@ public final class CommitOptions {
                 expected == null ? others.expected : expected,
                 atLeast(others.leniency),
                 mayUseKeyring && others.mayUseKeyring,
-                deadline == null ? others.deadline : deadline);
+                deadline == null ? others.deadline : deadline,
+                others.guard == null ? guard : others.guard);
     }
 
     /** Returns what is set, for logs. */

@@ -2,8 +2,10 @@ package io.revtree;
 
 import io.revtree.schema.NodeType;
 import io.revtree.store.BlobId;
+import io.revtree.tree.ChangeSearch;
 import io.revtree.tree.DiffScope;
 import io.revtree.tree.PathPattern;
+import io.revtree.tree.Projection;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import io.revtree.tree.TreeDiff;
@@ -19,6 +21,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The differences between two states of a tree. They are computed when a method is called, at a cost that follows the
@@ -45,6 +48,29 @@ public final class ConfigDiff {
     }
 
     /**
+     * Returns the differences for a reader who sees only a region: those between the two states {@linkplain ConfigSnapshot#within
+     * within} it.
+     *
+     * @param visible the visible nodes
+     * @return the limited differences
+     */
+    public ConfigDiff within(Region visible) {
+        return new ConfigDiff(Projection.of(from, visible.set()), Projection.of(to, visible.set()), secretFields);
+    }
+
+    /**
+     * Returns the first changed place in one region and outside of another. Other places are not compared.
+     *
+     * @param in the region that is searched
+     * @param notIn the region that is left out
+     * @return the path of a node, or of a container without keys; null if there is none
+     */
+    public @Nullable String firstChange(Region in, Region notIn) {
+        ConfigPath found = ChangeSearch.first(from, to, in.set(), notIn.set(), Set.of());
+        return found == null ? null : found.toString();
+    }
+
+    /**
      * Returns a path in the spelling that the changes have. If the two states have different schemas, it is that of the
      * schema with more fields.
      *
@@ -63,7 +89,7 @@ public final class ConfigDiff {
      * @return whether nothing differs
      */
     public boolean isEmpty() {
-        return from.id().equals(to.id());
+        return from.root().isSealed() ? from.id().equals(to.id()) : !ChangeSearch.differs(from, to, ConfigPath.ROOT);
     }
 
     /**
@@ -171,7 +197,7 @@ public final class ConfigDiff {
      * @return the patch that turns the JSON of the old state into that of the new one
      */
     public String toJsonPatch() {
-        return new JsonPatch(from, to).toString();
+        return new JsonPatch(from.seal(), to.seal()).toString();
     }
 
     /**

@@ -9,19 +9,24 @@ import io.revtree.index.HistoryIndex;
 import io.revtree.log.Blame;
 import io.revtree.log.LogSearch;
 import io.revtree.log.PathLog;
+import io.revtree.repository.PatternBinding;
 import io.revtree.repository.Repository;
 import io.revtree.rules.RuledState;
 import io.revtree.secrets.Revealer;
 import io.revtree.secrets.SingleSecret;
 import io.revtree.secrets.TreeSecrets;
+import io.revtree.tree.LimitedReadHooks;
 import io.revtree.tree.PathPattern;
+import io.revtree.tree.Projection;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.value.ValueTypes;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +43,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
     private final HistoryIndex index;
     private final CommitObject commit;
     private final Tree tree;
+    private final Region visible;
 
     /** Null unless reads reveal secrets. */
     private final @Nullable ReadHooks revealing;
@@ -48,6 +54,17 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     ConfigSnapshot(
             Repository repository, HistoryIndex index, CommitObject commit, Tree tree, @Nullable ReadHooks revealing) {
+        this(repository, index, commit, tree, revealing, Region.ALL);
+    }
+
+    private ConfigSnapshot(
+            Repository repository,
+            HistoryIndex index,
+            CommitObject commit,
+            Tree tree,
+            @Nullable ReadHooks revealing,
+            Region visible) {
+        this.visible = visible;
         this.revealing = revealing;
         this.repository = repository;
         this.index = index;
@@ -61,7 +78,68 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the commit
      */
     public Commit commit() {
-        return commit.commit();
+        return shown(commit);
+    }
+
+    private Commit shown(CommitObject any) {
+        return visible.commits().of(repository, any);
+    }
+
+    private Commit shown(Commit any) {
+        return visible == Region.ALL
+                ? any
+                : shown(repository.commits().read(any.id().blob()));
+    }
+
+    /**
+     * Returns the nodes that patterns match. The names are those of this state's schema, or else of the newest schema in its log
+     * that has them.
+     *
+     * @param patterns patterns as for {@link #find}
+     * @return the region
+     * @throws ConfigException if a pattern is malformed, or can match no node
+     */
+    public Region region(Collection<String> patterns) {
+        return patterns.isEmpty() ? Region.NONE : new Region(PatternBinding.of(repository, commit, tree, patterns));
+    }
+
+    /**
+     * Returns this state for a reader who sees only a region. Other nodes do not exist for its reads, hashes, logs and references, but
+     * for the keys of those above a visible one. A commit has its message only if its whole change is visible, and its author and time
+     * only if some of it is. {@link #checkRules} still judges the whole state.
+     *
+     * @param region the visible nodes, in place of those of this snapshot
+     * @return the limited state
+     */
+    public ConfigSnapshot within(Region region) {
+        Region simplest = region.extent(this, "/") == Region.Extent.ALL ? Region.ALL : region;
+        return simplest == visible ? this : new ConfigSnapshot(repository, index, commit, tree, revealing, simplest);
+    }
+
+    /**
+     * Returns the first place at which a message has something that this snapshot would {@linkplain #within hide}.
+     *
+     * @param path the node that the message is for; or a container, for a new child of it
+     * @param message the node, with or without children
+     * @return the path; null if the message has only visible nodes, and the keys of those above them
+     */
+    public @Nullable String firstHidden(String path, Message message) {
+        ConfigPath found =
+                visible == Region.ALL ? null : Projection.firstHidden(tree, visible.set(), absolute(path), message);
+        return found == null ? null : found.toString();
+    }
+
+    /** Returns whether the own fields of a node are hidden; throws if the node is. */
+    private boolean isOnlyKey(String path) {
+        if (visible == Region.ALL) {
+            return false;
+        }
+        Message unused = get(path, 0);
+        return !isVisible(path);
+    }
+
+    private boolean isVisible(String path) {
+        return visible.extent(this, path).hasPlace();
     }
 
     /**
@@ -70,7 +148,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the hash
      */
     public RevisionId revision() {
-        return new RevisionId(commit.root());
+        return visible == Region.ALL ? new RevisionId(commit.root()) : revision("/", -1);
     }
 
     /**
@@ -119,7 +197,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not have the path
      */
     public Stream<FoundNode> findAfter(String pattern, String after) {
-        return steps(() -> tree.findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after), revealing));
+        return steps(() -> tree().findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after), revealing));
     }
 
     /**
@@ -153,7 +231,9 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the commits; close the stream if it is not read to the end
      */
     public Stream<Commit> log() {
-        return upToDate().commits().firstParents(commit).map(CommitObject::commit);
+        return visible == Region.ALL
+                ? upToDate().commits().firstParents(commit).map(CommitObject::commit)
+                : log(LogQuery.ALL);
     }
 
     /**
@@ -177,9 +257,11 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public Stream<Commit> logOfOwnFields(String path) {
-        return new PathLog(upToDate(), index, absolute(path))
-                .ofOwnFields(commit, tree)
-                .map(CommitObject::commit);
+        return !isVisible(path)
+                ? Stream.empty()
+                : new PathLog(upToDate(), index, absolute(path))
+                        .ofOwnFields(commit, tree)
+                        .map(this::shown);
     }
 
     /**
@@ -212,7 +294,8 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     private LogSearch search(LogQuery query) {
         String path = query.path();
-        return new LogSearch(upToDate(), index, query, path == null ? null : absolute(path), commit, tree);
+        return new LogSearch(
+                upToDate(), index, query, path == null ? null : absolute(path), commit, tree, visible.commits());
     }
 
     /**
@@ -223,7 +306,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      *     ({@code config.log_level})
      */
     public SortedMap<String, Commit> blame(String path) {
-        return new Blame(upToDate(), index, absolute(path), false).of(commit, tree);
+        return fieldBlame(path, false);
     }
 
     /**
@@ -235,7 +318,15 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the commits of the node's own set fields, by the names that {@link #blame(String)} uses
      */
     public SortedMap<String, Commit> firstParentBlame(String path) {
-        return new Blame(upToDate(), index, absolute(path), true).of(commit, tree);
+        return fieldBlame(path, true);
+    }
+
+    private SortedMap<String, Commit> fieldBlame(String path, boolean isFirstParent) {
+        SortedMap<String, Commit> blame = isOnlyKey(path)
+                ? new TreeMap<>()
+                : new Blame(upToDate(), index, absolute(path), isFirstParent).of(commit, tree);
+        blame.replaceAll((field, setter) -> shown(setter));
+        return blame;
     }
 
     /**
@@ -264,9 +355,15 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     private List<LeafOrigin> leafBlame(String path, FieldPath field, boolean isFirstParent) {
+        if (isOnlyKey(path)) {
+            return List.of();
+        }
         ValueTypes types =
                 new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey, schema().secretFields());
-        return new Blame(upToDate(), index, absolute(path), isFirstParent).ofLeaves(commit, tree, types, field);
+        return new Blame(upToDate(), index, absolute(path), isFirstParent)
+                .ofLeaves(commit, tree, types, field).stream()
+                        .map(leaf -> new LeafOrigin(leaf.field(), leaf.pointer(), shown(leaf.commit())))
+                        .toList();
     }
 
     /**
@@ -292,7 +389,8 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public Stream<Reference> referencesTo(String path) {
-        return steps(() -> ruled().referencesTo(absolute(path)));
+        return steps(() -> ruled().referencesTo(absolute(path)))
+                .filter(reference -> isVisible(reference.path()) && isVisible(reference.target()));
     }
 
     /**
@@ -304,7 +402,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws TypeMismatchException if the path names a container
      */
     public List<Reference> referencesFrom(String path) {
-        return reading(() -> ruled().referencesFrom(absolute(path)));
+        return isOnlyKey(path) ? List.of() : reading(() -> ruled().referencesFrom(absolute(path)));
     }
 
     /**
@@ -353,19 +451,27 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws SecretException if the root lacks the key
      */
     public ConfigSnapshot revealed(Consumer<Violation> spoiled) {
+        return revealed(Region.ALL, spoiled);
+    }
+
+    /**
+     * Returns this state as {@link #revealed(Consumer)} does, but secrets outside of a region stay sealed.
+     *
+     * @param plain the nodes whose secrets are revealed
+     * @param spoiled takes each secret in them that cannot be revealed
+     * @return the state for reading
+     */
+    public ConfigSnapshot revealed(Region plain, Consumer<Violation> spoiled) {
         TreeSecrets secrets = reading(() -> repository.secrets().of(commit.schema()));
-        return secrets == null
-                ? this
-                : new ConfigSnapshot(
-                        repository,
-                        index,
-                        commit,
-                        tree,
-                        Revealer.withKey(
-                                secrets,
-                                tree.context().rootType(),
-                                repository.settings().keyring(),
-                                spoiled));
+        if (secrets == null) {
+            return this;
+        }
+        ReadHooks all = Revealer.withKey(
+                secrets, tree.context().rootType(), repository.settings().keyring(), spoiled);
+        ReadHooks hooks = plain == Region.ALL
+                ? all
+                : new LimitedReadHooks(all, plain.set().root(tree));
+        return new ConfigSnapshot(repository, index, commit, tree, hooks, visible);
     }
 
     /**
@@ -412,6 +518,11 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     @Override
     Tree tree() {
+        return Projection.of(tree, visible.set());
+    }
+
+    /** Returns the tree with its hidden nodes. */
+    Tree whole() {
         return tree;
     }
 

@@ -18,6 +18,10 @@ import io.revtree.secrets.EditSealer;
 import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretMerge;
 import io.revtree.status.Deadline;
+import io.revtree.tree.Guard;
+import io.revtree.tree.NodeSet;
+import io.revtree.tree.PartialEdit;
+import io.revtree.tree.Projection;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.write.TransactionConditions;
@@ -68,6 +72,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     private @Nullable ChangeId expectedChange;
 
     private @Nullable Deadline deadline;
+
+    /** The rights of the author; null for all. */
+    private @Nullable Guard guard;
 
     private CommitInfo.Leniency leniency = CommitInfo.Leniency.NONE;
 
@@ -138,6 +145,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         this.deadline = options.deadline();
 
         this.leniency = options.leniency();
+        this.guard = options.newGuard();
     }
 
     /** @param outer the worktree of the commit that this transaction joins; null if it makes its own */
@@ -259,13 +267,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         repository.reading(from, () -> {
             UnaryOperator<Tree> restore = RestoreEdit.of(
                     repository, at, from, base().commit(), base().tree().context());
-            make(new EditDescription("restore", at), tree -> {
+            make(new EditDescription("restore", at), PartialEdit.of(visible(), at, tree -> {
                 if (worktree.filter() instanceof EditSealer sealer) {
                     Tree before = tree.shared().seal();
                     return sealer.sealBrought(before, restore.apply(before).seal());
                 }
                 return restore.apply(tree);
-            });
+            }));
             return at;
         });
     }
@@ -286,8 +294,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         ConfigPath to = absolute(newPath);
         make(new EditDescription("move " + from + " to", to), tree -> moves.add(tree, from, to, worktree.filter()));
         // Two removals of one node would merge, and so would two equal additions.
-        worktree.required().add(tree().spelled(from));
-        worktree.required().add(tree().spelled(to));
+        worktree.required().add(edited().spelled(from));
+        worktree.required().add(edited().spelled(to));
     }
 
     /**
@@ -300,7 +308,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public ConfigTransaction require(String path) {
-        worktree.required().add(tree().spelled(absolute(path)));
+        worktree.required().add(edited().spelled(absolute(path)));
         return this;
     }
 
@@ -321,15 +329,15 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public ConfigTransaction require(String path, int depth, RevisionId content) {
-        ConfigPath at = tree().spelled(absolute(path));
-        var wanted = new TransactionConditions.Content(at, depth, content.blob());
+        ConfigPath at = edited().spelled(absolute(path));
+        var wanted = new TransactionConditions.Content(at, depth, content.blob(), visible());
         if (!joined) {
             conditions.require(wanted);
             lacksContent |= reading(() -> !wanted.isIn(base().tree()));
             return this;
         }
         // The commit that this joins knows only places that must not change from now on.
-        conditions.requireNow(wanted, base().commit(), tree().seal());
+        conditions.requireNow(wanted, base().commit(), edited().seal());
         return require(path);
     }
 
@@ -364,7 +372,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
-        Tree edited = tree().seal();
+        Tree edited = edited().seal();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             conflicts.addAll(changedConditions(head.tree(), head.commit(), began, edited));
@@ -416,7 +424,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                     + "' after the one that this transaction began with");
         }
         Tree next = repository.ancestor(commit, branch.head().tree());
-        Tree edited = tree().seal();
+        Tree edited = edited().seal();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             List<Conflict> changed = changedConditions(next, commit, began, edited);
             if (!changed.isEmpty()) {
@@ -465,7 +473,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         if (forPreview) {
             throw new IllegalStateException("these edits run for a preview, and cannot commit; leave that to submit()");
         }
-        Tree edited = tree();
+        Tree edited = edited();
         end();
         repository.checkOpen();
         // A few edits are sealed later, on the head that they are committed to: if it has moved, sealing them here is
@@ -504,11 +512,14 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return new CommitInfo(
                 worktree.id(),
                 author,
-                leniency.noteIn(message == null ? summary.message() : message),
+                CommitInfo.noted(
+                        leniency.noteIn(message == null ? summary.message() : message),
+                        guard == null ? "" : guard.note()),
                 expectedChange,
                 leniency,
                 sealing,
-                deadline);
+                deadline,
+                guard);
     }
 
     /** Makes this a transaction that cannot be committed. */
@@ -530,7 +541,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                             repository, branch, Base.of(head), place, options, id(), sealing)
                     .forPreview()) {
                 boolean isInTime = branch.limited(repository.settings().hookTimeout(), () -> edits.accept(again));
-                return isInTime && !again.lacksContent && again.info().equals(info()) ? again.tree() : null;
+                return isInTime && !again.lacksContent && again.info().equals(info()) ? again.edited() : null;
             } catch (RuntimeException e) {
                 return null; // the head may never land, so only a try on a head in the store can refuse the edits
             }
@@ -566,7 +577,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private List<Conflict> changedConditions(Tree now, CommitObject newest, Base began, Tree made) {
-        return conditions.conflicts(began.commit(), began.tree(), newest, now, made);
+        return conditions.conflicts(
+                began.commit(),
+                Projection.of(began.tree(), visible()),
+                newest,
+                Projection.of(now, visible()),
+                Projection.of(made, visible()));
     }
 
     /** Returns whether this began on a state without content that it requires, so that its edits do not count. */
@@ -639,15 +655,25 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     @Override
     Tree tree() {
+        return Projection.of(edited(), visible());
+    }
+
+    /** Returns the whole tree with the edits so far. */
+    private Tree edited() {
         base();
         return worktree.tree();
+    }
+
+    @Override
+    NodeSet visible() {
+        return guard == null || branch.hooks().currentWorktree() == worktree ? NodeSet.ALL : guard.visible();
     }
 
     /** Makes a concurrent change of the node's own fields a conflict, since the function has read them. */
     @Override
     Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strict) {
         Message changed = super.compute(path, change, strict);
-        worktree.decided().add(tree().spelled(path));
+        worktree.decided().add(edited().spelled(path));
         return changed;
     }
 
@@ -658,7 +684,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             if (branch.hooks().currentWorktree() == worktree) {
                 worktree.editByHook(edit);
             } else {
-                worktree.edit(edit);
+                worktree.edit(edit, guard);
                 summary.add(description);
             }
             return began;

@@ -2,6 +2,8 @@ package io.revtree;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.revtree.tree.NodeSet;
+import io.revtree.tree.PartialEdit;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
 import io.revtree.value.NestedValue;
@@ -28,6 +30,11 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
      * @param edit throws to refuse, and may be applied again to another tree
      */
     abstract void make(EditDescription description, UnaryOperator<Tree> edit);
+
+    /** Returns the nodes that the editor sees; replacements keep the others. */
+    NodeSet visible() {
+        return NodeSet.ALL;
+    }
 
     /**
      * Replaces the own fields of a node by what a function makes of the stored ones.
@@ -82,13 +89,15 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     @Override
     public void put(String path, Message message) {
         ConfigPath place = absolute(path);
-        make(new EditDescription("put", place), tree -> tree.put(place, message, strict));
+        make(
+                new EditDescription("put", place),
+                PartialEdit.of(visible(), place, tree -> tree.put(place, message, strict)));
     }
 
     @Override
     public void remove(String path) {
         ConfigPath place = absolute(path);
-        make(new EditDescription("remove", place), tree -> tree.remove(place));
+        make(new EditDescription("remove", place), PartialEdit.of(visible(), place, tree -> tree.remove(place)));
     }
 
     @Override
@@ -120,6 +129,11 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
         @Nullable
         ReadHooks readHooks() {
             return editor.readHooks();
+        }
+
+        @Override
+        NodeSet visible() {
+            return editor.visible();
         }
 
         @Override

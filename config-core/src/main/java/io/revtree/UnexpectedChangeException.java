@@ -7,6 +7,7 @@ public final class UnexpectedChangeException extends ConfigException {
 
     private static final long serialVersionUID = 1L;
 
+    private final transient ChangeId expected;
     private final transient ConfigPreview now;
 
     /**
@@ -22,7 +23,18 @@ public final class UnexpectedChangeException extends ConfigException {
                         + (now.changeId() == null ? "another one" : now.changeId())
                         + (now.changes().isEmpty() ? ", which changes no node" : "")
                         + "; nothing was committed; review that change, and expect its id");
+        this.expected = expected;
         this.now = now;
+    }
+
+    /**
+     * Returns this refusal with another view of the change, such as the part that a caller may read.
+     *
+     * @param shown the preview
+     * @return the exception
+     */
+    public UnexpectedChangeException with(ConfigPreview shown) {
+        return new UnexpectedChangeException(expected, shown);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.revtree;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +13,29 @@ import org.jspecify.annotations.Nullable;
  * @param message the problem and its remedy, for people
  * @param value the refused value as JSON for people, which ends in {@code …} where it is cut short; null if there is
  *     none, as for a missing field
+ * @param related the paths of other nodes and containers that the violation tells of. A server does not show it to a caller who
+ *     may not read them. They do not count for {@link #equals}, and are not sent to clients
  */
 public record Violation(
         String path,
         String field,
         String rule,
         String message,
-        @Nullable String value) {
+        @Nullable String value,
+        List<String> related) {
+
+    /**
+     * Creates a violation that tells of its own node alone.
+     *
+     * @param path the absolute path of the node
+     * @param field the field path; empty for the node as a whole
+     * @param rule the name of the rule
+     * @param message the problem and its remedy
+     * @param value the refused value as JSON; null for none
+     */
+    public Violation(String path, String field, String rule, String message, @Nullable String value) {
+        this(path, field, rule, message, value, List.of());
+    }
 
     /**
      * Creates a violation without a value.
@@ -38,6 +55,22 @@ public record Violation(
         Objects.requireNonNull(field, "the field of a violation is null; it is empty for a whole node");
         Objects.requireNonNull(rule, "the rule of a violation is null");
         Objects.requireNonNull(message, "the message of a violation is null");
+        related = List.copyOf(related);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof Violation other
+                && path.equals(other.path)
+                && field.equals(other.field)
+                && rule.equals(other.rule)
+                && message.equals(other.message)
+                && Objects.equals(value, other.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(path, field, rule, message, value);
     }
 
     /** Returns the violation on one line, as in {@code /devices/olt-01 vlan = 5000: too high (vlan-range)}. */

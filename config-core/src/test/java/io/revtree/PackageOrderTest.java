@@ -56,7 +56,9 @@ class PackageOrderTest {
 
     private static final Set<String> FRONT_DOOR = Set.of(
             "CommitCheck",
+            "CommitGuard",
             "CommitOptions",
+            "Region",
             "ConfigBranch",
             "ConfigDiff",
             "ConfigEvent",

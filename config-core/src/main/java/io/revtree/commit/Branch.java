@@ -17,6 +17,7 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.thread.SystemCalls;
+import io.revtree.tree.Guard;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
 import java.time.Duration;
@@ -254,6 +255,12 @@ public final class Branch {
     ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
         return drafter.preview(
                 head, info, info.deadline() == null ? update : deadlines.get().admit(this, info, head, update));
+    }
+
+    /** Returns an update after the guard of its commit has let it pass, if there is one. */
+    BranchUpdate judged(BranchHead head, CommitInfo info, BranchUpdate update) {
+        Guard guard = info.guard();
+        return guard == null ? update : drafter.judged(head, guard, update);
     }
 
     /** Returns the id of the change that a draft makes, for its announcer. */

@@ -17,7 +17,9 @@ import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.thread.Retries;
+import io.revtree.tree.Guard;
 import io.revtree.tree.Tree;
+import io.revtree.tree.TreeContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -83,6 +85,30 @@ final class Drafter {
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         return repository.reading(
                 base.commit(), () -> gate.preview(candidate(base, info, settle(base, info, allowed(base, wanted)))));
+    }
+
+    /**
+     * Returns an update after its guard has let it pass. A fast-forward becomes a merge, since listeners would get each unjudged
+     * commit on its way.
+     */
+    BranchUpdate judged(BranchHead base, Guard guard, BranchUpdate update) {
+        BlobId own = base.commit().schema();
+        BlobId brought =
+                update instanceof BranchUpdate.Upgrade ? repository.schemas().upgraded(own) : update.schemaOr(own);
+        // Any commit of a program stores the additions of its schema, which the author has not asked for.
+        boolean changesSchema =
+                !brought.equals(own) && !brought.equals(repository.schemas().next(own));
+
+        // The stored schema can have children that the program's lacks, and that a merge changes.
+        Tree after = update.tree().seal();
+        TreeContext stored = repository.storedContext(brought);
+        TreeContext types =
+                stored == after.context() || after.context().rootType().covers(stored.rootType())
+                        ? after.context()
+                        : stored;
+        Tree known = landed.get().tree();
+        guard.judgeCommit(base.tree().in(types, known), after.in(types, known), changesSchema);
+        return update.with(after);
     }
 
     /** Returns the id of the change that a draft makes. */

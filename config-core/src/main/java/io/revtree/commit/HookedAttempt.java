@@ -46,9 +46,10 @@ public final class HookedAttempt implements CommitAttempt {
             Branch branch, CommitInfo info, CommitAttempt attempt, @Nullable Supplier<SeenChanges> shown) {
         Hooks hooks = branch.hooks();
         if (hooks.isIdle()) {
+            CommitAttempt judged = info.guard() == null ? attempt : new JudgedAttempt(branch, info, attempt);
             return branch.hasChecks()
-                    ? hooks.callingFunctions(() -> branch.commit(info, attempt))
-                    : branch.commit(info, attempt);
+                    ? hooks.callingFunctions(() -> branch.commit(info, judged))
+                    : branch.commit(info, judged);
         }
         hooks.refuseInBeforeHook();
         BeforeHookRun beforeHooks = hooks.beforeHookRun(info.transaction(), shown == null ? null : shown.get());
@@ -74,7 +75,8 @@ public final class HookedAttempt implements CommitAttempt {
     }
 
     private static BranchUpdate withHooks(
-            Branch branch, CommitInfo info, BeforeHookRun hooks, BranchHead head, BranchUpdate update) {
+            Branch branch, CommitInfo info, BeforeHookRun hooks, BranchHead head, BranchUpdate wanted) {
+        BranchUpdate update = branch.judged(head, info, wanted);
         Tree before = branch.treeOf(head, update.tree().context());
         EditSealer sealer =
                 hooks.hasHooks() ? branch.sealer(update.schemaOr(head.commit().schema()), info.sealing()) : null;

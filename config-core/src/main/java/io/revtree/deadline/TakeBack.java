@@ -55,6 +55,7 @@ final class TakeBack implements CommitAttempt {
                 null,
                 CommitInfo.Leniency.NONE,
                 new Sealing(repository.settings().keyring()),
+                null,
                 null);
         info.sealing().admitRetiredKeys();
         Draft landed = HookedAttempt.commit(branch, info, this, null);

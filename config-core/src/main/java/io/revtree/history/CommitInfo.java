@@ -5,6 +5,7 @@ import io.revtree.LimitExceededException;
 import io.revtree.TransactionId;
 import io.revtree.secrets.Sealing;
 import io.revtree.status.Deadline;
+import io.revtree.tree.Guard;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param leniency the violations of the tree's rules that it may have
  * @param sealing the secrets that it has sealed so far
  * @param deadline when the commit is taken back unless it is confirmed; null for never
+ * @param guard the rights of the author; null for all
  */
 public record CommitInfo(
         TransactionId transaction,
@@ -26,7 +28,8 @@ public record CommitInfo(
         @Nullable ChangeId expected,
         Leniency leniency,
         Sealing sealing,
-        @Nullable Deadline deadline) {
+        @Nullable Deadline deadline,
+        @Nullable Guard guard) {
 
     /** The violations that a commit may have, from the fewest to the most. */
     public enum Leniency {
@@ -39,27 +42,32 @@ public record CommitInfo(
 
         /** Returns a message whose first line says so if rules are ignored. */
         public String noteIn(String message) {
-            if (this != IGNORE_RULES) {
-                return message;
-            }
-            String subject = message.lines().findFirst().orElse("");
-            return checkMessage((subject + " (rules ignored)").stripLeading() + message.substring(subject.length()));
+            return noted(message, this == IGNORE_RULES ? "rules ignored" : "");
         }
+    }
+
+    /** Returns a message whose first line ends in a note; the message itself for an empty note. */
+    public static String noted(String message, String note) {
+        if (note.isEmpty()) {
+            return message;
+        }
+        String subject = message.lines().findFirst().orElse("");
+        return checkMessage((subject + " (" + note + ")").stripLeading() + message.substring(subject.length()));
     }
 
     /** Describes a commit that may make any change. */
     public CommitInfo(TransactionId transaction, String author, String message) {
-        this(transaction, author, message, null, Leniency.NONE, new Sealing(null), null);
+        this(transaction, author, message, null, Leniency.NONE, new Sealing(null), null, null);
     }
 
     /** Returns the same description with another transaction. */
     public CommitInfo in(TransactionId other) {
-        return new CommitInfo(other, author, message, expected, leniency, sealing, deadline);
+        return new CommitInfo(other, author, message, expected, leniency, sealing, deadline, guard);
     }
 
     /** Returns the same description with another message. */
     public CommitInfo saying(String other) {
-        return new CommitInfo(transaction, author, other, expected, leniency, sealing, deadline);
+        return new CommitInfo(transaction, author, other, expected, leniency, sealing, deadline, guard);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.revtree.ConfigPath;
 import io.revtree.TransactionId;
 import io.revtree.collection.EditOwner;
 import io.revtree.tree.FieldFilter;
+import io.revtree.tree.Guard;
 import io.revtree.tree.Tree;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,20 +92,27 @@ public final class Worktree {
      * Makes an edit. If the edit is refused, or a hook throws, the tree is restored to what it was before, without
      * the edits of hooks. If an edit in place fails halfway, as when memory runs out, the tree is lost and the
      * transaction has ended.
+     *
+     * @param guard judges the edit before hooks see it; null for none
      */
-    public void edit(UnaryOperator<Tree> edit) {
+    public void edit(UnaryOperator<Tree> edit, @Nullable Guard guard) {
         if (hooks.hasBefore()) {
-            editWithHooks(edit);
+            editWithHooks(edit, guard);
         } else {
             editInPlace(edit);
         }
     }
 
-    private void editWithHooks(UnaryOperator<Tree> edit) {
+    private void editWithHooks(UnaryOperator<Tree> edit, @Nullable Guard guard) {
         Tree before = tree();
         Tree after = before.edited(filter(), edit);
         if (after == before) {
             return;
+        }
+        if (guard != null) {
+            before = before.seal();
+            after = after.seal();
+            guard.judgeEdit(before, after);
         }
         tree = after;
         int requiredBefore = required.size();
@@ -120,7 +128,10 @@ public final class Worktree {
                 removeAfter(decided, decidedBefore);
             }
         }
-        tree(); // fails if a hook has ended the transaction
+        Tree hooked = tree(); // fails if a hook has ended the transaction
+        if (guard != null && hooked != after) {
+            guard.noteHooks(after, hooked.seal());
+        }
     }
 
     /** Removes the paths that were added after the first {@code count} ones. */
@@ -157,7 +168,7 @@ public final class Worktree {
      */
     public void editByHook(UnaryOperator<Tree> edit) {
         Tree before = tree();
-        edit(edit);
+        edit(edit, null);
         decided.addAll(UpdatedPaths.between(before, tree()));
     }
 

@@ -10,6 +10,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.index.HistoryIndex;
 import io.revtree.repository.Repository;
+import io.revtree.tree.NodeSet;
 import io.revtree.tree.Tree;
 import java.time.Instant;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class LogSearch {
     private final @Nullable ConfigPath path;
     private final CommitObject newest;
     private final Tree tree;
+    private final VisibleCommits shown;
     private final long sinceMicros;
 
     /**
@@ -47,7 +49,8 @@ public final class LogSearch {
             LogQuery query,
             @Nullable ConfigPath path,
             CommitObject newest,
-            Tree tree) {
+            Tree tree,
+            VisibleCommits shown) {
         if (path != null) {
             tree.check(path);
         }
@@ -55,7 +58,8 @@ public final class LogSearch {
         this.index = index;
         this.commits = repository.commits();
         this.query = query;
-        this.path = path;
+        this.path = path == null && shown.visible() != NodeSet.ALL ? ConfigPath.ROOT : path;
+        this.shown = shown;
         this.newest = newest;
         this.tree = tree;
         Instant since = query.since();
@@ -79,7 +83,7 @@ public final class LogSearch {
             List<Commit> found = selected.limit(limit + 1L).toList();
             return found.size() > limit
                     ? new LogPage(found.subList(0, limit), found.get(limit))
-                    : new LogPage(found, end == null ? null : end.commit());
+                    : new LogPage(found, end == null ? null : shown.of(repository, end));
         }
     }
 
@@ -123,17 +127,18 @@ public final class LogSearch {
         long endSequence = end == null ? -1 : end.sequence();
         return candidates(first, oldestMicros)
                 .takeWhile(commit -> commit.time() >= oldestMicros && commit.sequence() > endSequence)
-                .filter(byAuthor().and(byMessage()))
-                .map(CommitObject::commit);
+                .filter(byAuthor())
+                .map(commit -> shown.of(repository, commit))
+                .filter(byMessage());
     }
 
     private Stream<CommitObject> candidates(CommitObject first, long oldestMicros) {
         return path == null
                 ? commits.firstParents(first)
-                : new PathLog(repository, index, path).of(first, tree, oldestMicros);
+                : new PathLog(repository, index, path, shown.visible()).of(first, tree, oldestMicros);
     }
 
-    private Predicate<CommitObject> byMessage() {
+    private Predicate<Commit> byMessage() {
         String given = query.message();
         if (given == null) {
             return commit -> true;

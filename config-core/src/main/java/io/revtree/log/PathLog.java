@@ -5,9 +5,15 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.index.HistoryIndex;
 import io.revtree.repository.Repository;
+import io.revtree.tree.ChangeSearch;
 import io.revtree.tree.ChangedPlaces;
 import io.revtree.tree.Node;
+import io.revtree.tree.NodeSet;
+import io.revtree.tree.Projection;
+import io.revtree.tree.SetState;
 import io.revtree.tree.Tree;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +24,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PathLog {
 
+    /** The most places that are looked up in the index for a part of the tree. */
+    private static final int PLACES_MAX = 32;
+
     private final Repository repository;
     private final HistoryIndex.Reader index;
     private final ConfigPath path;
+    private final NodeSet visible;
 
     /** Creates the log of a node or a container. */
     public PathLog(Repository repository, HistoryIndex index, ConfigPath path) {
+        this(repository, index, path, NodeSet.ALL);
+    }
+
+    /** Creates the log of the visible nodes at a path and below it. */
+    PathLog(Repository repository, HistoryIndex index, ConfigPath path, NodeSet visible) {
+        this.visible = visible;
         this.repository = repository;
         this.index = index.reader();
         this.path = path;
@@ -37,9 +53,20 @@ public final class PathLog {
      * @param since the time of the oldest commit that is wanted, in microseconds since 1970
      */
     public Stream<CommitObject> of(CommitObject newest, Tree tree, long since) {
-        int[] hashes = ChangedPlaces.affecting(tree, path, true);
+        SetState state = visible.root(tree).at(path);
+        int[] hashes = (state.isAll() ? List.of(path) : state.places(path, PLACES_MAX))
+                .stream()
+                        .flatMapToInt(place -> IntStream.of(ChangedPlaces.affecting(tree, place, true)))
+                        .distinct()
+                        .toArray();
         Candidates candidates = new Candidates(repository, index, newest, hashes);
-        return Commits.stream(new PathChanges(repository, candidates, tree, since, this::differs));
+        return Commits.stream(new PathChanges(
+                repository, candidates, tree, since, state.isAll() ? this::differs : this::differsVisibly));
+    }
+
+    private boolean differsVisibly(Tree after, @Nullable Tree before) {
+        return ChangeSearch.differs(
+                Projection.of(before == null ? after.emptied() : before, visible), Projection.of(after, visible), path);
     }
 
     /** Returns those of the commits that created or removed the node, or changed its own fields. */

@@ -3,6 +3,7 @@ package io.revtree.rules;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Violation;
@@ -12,21 +13,53 @@ import io.revtree.value.NestedValue;
 import io.revtree.value.ValueTypes;
 import io.revtree.walk.NodePlace;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A broken rule. Its value is only printed on request, since most violations of a large import are just counted.
  *
  * @param judged the places whose values the rule has read
+ * @param other the node elsewhere that the message tells of; null for none
  */
-record Finding(NodePlace place, Node node, FieldPath field, String rule, String message, List<FieldPath> judged) {
+record Finding(
+        NodePlace place,
+        Node node,
+        FieldPath field,
+        String rule,
+        String message,
+        List<FieldPath> judged,
+        @Nullable NodePlace other) {
 
     private static final int VALUE_CHARS_MAX = 200;
 
     Violation violation(ValueTypes types) {
         NestedValue found = find(types, field);
         return new Violation(
-                place.toString(), (found == null ? field : found.path()).toString(), rule, message, cut(value(types)));
+                place.toString(),
+                (found == null ? field : found.path()).toString(),
+                rule,
+                message,
+                cut(value(types)),
+                related());
+    }
+
+    /** Returns the other node, and the child fields whose children the rule has counted. */
+    private List<String> related() {
+        Stream<String> counted = judged.stream()
+                .map(this::childField)
+                .filter(Objects::nonNull)
+                .map(child ->
+                        ConfigPath.parse(place.toString()).field(child.name()).toString());
+        return Stream.concat(Stream.ofNullable(other).map(NodePlace::toString), counted)
+                .toList();
+    }
+
+    private @Nullable ChildField childField(FieldPath path) {
+        return path.steps().size() == 1 && path.steps().get(0) instanceof FieldPath.Name name
+                ? node.type().child(name.name())
+                : null;
     }
 
     /** Returns the whole JSON of the judged values, in a text that is equal if they are. */
@@ -51,9 +84,7 @@ record Finding(NodePlace place, Node node, FieldPath field, String rule, String 
     }
 
     private @Nullable JsonElement json(ValueTypes types, FieldPath path) {
-        ChildField children = path.steps().size() == 1 && path.steps().get(0) instanceof FieldPath.Name name
-                ? node.type().child(name.name())
-                : null;
+        ChildField children = childField(path);
         if (children != null) {
             long count = ValueRules.count(node, children);
             return children.isContainer() || count > 0 ? new JsonPrimitive(count) : null;

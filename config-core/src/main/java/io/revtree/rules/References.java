@@ -116,7 +116,8 @@ final class References {
                         value,
                         container == null
                                 ? path + " is not a container with keys from this node; clear the field"
-                                : container + " has no child with this key; add it, or name another one"));
+                                : container + " has no child with this key; add it, or name another one",
+                        target));
             }
         }
     }
@@ -131,13 +132,14 @@ final class References {
             Node node = Objects.requireNonNull(place.in(after.tree()));
             if (fields.areKept(new NodePair(place, place.in(before), node))) {
                 String message = "refers to " + pair.place() + ", which would be removed; change this reference first";
-                out.accept(finding(place, node, referrer.value(), message));
+                out.accept(finding(place, node, referrer.value(), message, pair.place()));
             }
         });
     }
 
-    private static Finding finding(NodePlace place, Node node, MarkedFields.Value value, String message) {
-        return new Finding(place, node, value.path(), RULE, message, List.of(value.path()));
+    private static Finding finding(
+            NodePlace place, Node node, MarkedFields.Value value, String message, @Nullable NodePlace target) {
+        return new Finding(place, node, value.path(), RULE, message, List.of(value.path()), target);
     }
 
     private boolean isTarget(NodePlace place) {

@@ -88,7 +88,8 @@ final class UniqueValues {
                             value.path(),
                             RULE,
                             other + " has the same value; choose another one",
-                            List.of(value.path()))));
+                            List.of(value.path()),
+                            other)));
         }
     }
 

@@ -52,8 +52,8 @@ final class ValueRules {
                 node.own(),
                 number -> count(node, Objects.requireNonNull(node.type().child(number))));
         if (!breaches.isEmpty() && !isIgnored(pair.place())) {
-            breaches.forEach(breach -> out.accept(
-                    new Finding(pair.place(), node, breach.field(), breach.rule(), breach.message(), breach.values())));
+            breaches.forEach(breach -> out.accept(new Finding(
+                    pair.place(), node, breach.field(), breach.rule(), breach.message(), breach.values(), null)));
         }
     }
 

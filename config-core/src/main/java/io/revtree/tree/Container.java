@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Immutable map from keys to the children of one container: a sealed map, and edits on it that are not sealed yet. A
  * container without keys uses positions as keys, without gaps.
  */
-public final class Container {
+public sealed class Container permits VisibleChildren {
 
     private static final PersistentSortedMap<Key, Edit<Node>> NO_EDITS = PersistentSortedMap.empty(Key::head);
 
@@ -34,6 +34,11 @@ public final class Container {
         this.settled = settled;
         this.edits = edits;
         this.size = size;
+    }
+
+    /** Creates the base of a view, which has no children of its own. */
+    Container(Container empty) {
+        this(empty.settled, NO_EDITS, 0);
     }
 
     static Container empty(ChunkLoader<Node> context) {
@@ -50,6 +55,11 @@ public final class Container {
             throw new IllegalStateException("a container with edits is not in its stored form");
         }
         return settled;
+    }
+
+    /** Returns whether both containers are sealed, and have the same children. */
+    final boolean isSealedAs(Container other) {
+        return edits.isEmpty() && other.edits.isEmpty() && settled.isSameAs(other.settled);
     }
 
     /** Returns the number of children. */
@@ -100,7 +110,10 @@ public final class Container {
             Container only = from == null ? to : from;
             return only == null ? Collections.emptyIterator() : new OneSide(only.entries(null), from != null);
         }
-        if (from.settled == to.settled) {
+        if (from instanceof VisibleChildren before) {
+            return to instanceof VisibleChildren after ? before.differencesTo(after) : differences(from.seal(), to);
+        }
+        if (from.settled == to.settled && !(to instanceof VisibleChildren)) {
             return new BothEdited(from, to);
         }
         return from.seal().stored().diff(to.seal().stored());
@@ -148,7 +161,7 @@ public final class Container {
 
     /** Returns this container with a child under a new key. */
     public Container insert(Key key, Node child, @Nullable EditOwner owner) {
-        return edited(new Edit<>(key, child), size() + 1, owner);
+        return edited(key, child, 1, owner);
     }
 
     /** Returns this container with a child under a new key, or null if the key exists. */
@@ -159,42 +172,45 @@ public final class Container {
 
     /** Returns this container with another child under an existing key. */
     public Container replace(Key key, Node child, @Nullable EditOwner owner) {
-        return edited(new Edit<>(key, child), size, owner);
+        return edited(key, child, 0, owner);
     }
 
     /** Returns this container without a child, which must exist. */
     public Container remove(Key key, @Nullable EditOwner owner) {
-        return edited(new Edit<>(key, null), size() - 1, owner);
+        return edited(key, null, -1, owner);
     }
 
     /** Returns this container without the child at a position; the later ones move up. */
     Container removeAt(int position, @Nullable EditOwner owner) {
         List<Node> behind = new ArrayList<>();
         entries(Key.ofPosition(position)).forEachRemaining(entry -> behind.add(entry.value()));
-        long less = size() - 1;
+
         Container shorter = this;
         int at = position;
         for (Node child : behind) {
             shorter = shorter.replace(Key.ofPosition(at++), child, owner);
         }
-        return shorter.edited(new Edit<>(Key.ofPosition(at), null), less, owner);
+        return shorter.remove(Key.ofPosition(at), owner);
     }
 
     /** Returns this container with a child at a position up to its size; the later ones move down. */
     Container insertAt(int position, Node child, @Nullable EditOwner owner) {
         List<Node> moved = new ArrayList<>(List.of(child));
         entriesFrom(Key.ofPosition(position)).forEachRemaining(entry -> moved.add(entry.value()));
-        long more = size() + 1;
+        long end = size();
         Container longer = this;
         int at = position;
         for (Node each : moved) {
-            longer = longer.edited(new Edit<>(Key.ofPosition(at++), each), more, owner);
+            longer = longer.edited(Key.ofPosition(at), each, at == end ? 1 : 0, owner);
+            at++;
         }
         return longer;
     }
 
-    private Container edited(Edit<Node> edit, long newSize, @Nullable EditOwner owner) {
-        return new Container(settled, edits.put(edit.key(), edit, owner), newSize);
+    /** Returns this container with a child set or removed, which changes the number of children by the given growth. */
+    Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
+        long next = growth == 0 ? size : size() + growth;
+        return new Container(settled, edits.put(key, new Edit<>(key, child), owner), next);
     }
 
     /** Returns this container sealed, with all its children. */

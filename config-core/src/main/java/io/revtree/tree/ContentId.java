@@ -60,9 +60,9 @@ final class ContentId {
         if (depth < 0) {
             return container;
         }
-        Container shallow = container;
+        Container shallow = container instanceof VisibleChildren ? container.seal() : container;
         EditOwner owner = new EditOwner();
-        Iterator<MapEntry<Node>> entries = container.entries(null);
+        Iterator<MapEntry<Node>> entries = shallow.entries(null);
         while (entries.hasNext()) {
             MapEntry<Node> entry = entries.next();
             Node child = cut(entry.value(), depth);

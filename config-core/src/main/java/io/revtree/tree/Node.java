@@ -249,9 +249,22 @@ public final class Node implements LeafValue<Node> {
         if (form != null) {
             return this;
         }
-        Node sealed = NodeBody.seal(this);
+        Node sealed = NodeBody.seal(withoutEmptyViews());
         sealed.shareMessageOf(this);
         return sealed;
+    }
+
+    /** Returns this node without the containers of a projection in which nothing is visible. */
+    private Node withoutEmptyViews() {
+        Node node = this;
+        for (Child child : children) {
+            if (child instanceof Child.Many many
+                    && many.container() instanceof VisibleChildren view
+                    && view.seal().isEmpty()) {
+                node = node.without(child.number());
+            }
+        }
+        return node;
     }
 
     @Override

@@ -254,6 +254,11 @@ public final class Tree {
         return new Tree(context, root, schema, editor);
     }
 
+    /** Returns this tree for edits that change nothing in place, and still pass the filter. */
+    Tree unowned() {
+        return new Tree(context, root, schema, null, filter);
+    }
+
     /** Returns this tree as an immutable one, which everybody may read. Its owner must not edit it any more. */
     public Tree shared() {
         return owner == null ? this : new Tree(context, root, schema, null);
@@ -507,7 +512,7 @@ public final class Tree {
         }
         ChildField container = route.container();
         if (container == null) {
-            return mine.isSameAs(theirs);
+            return mine.seal().isSameAs(theirs.seal());
         }
         return mine.containerOrEmpty(container)
                 .stored()

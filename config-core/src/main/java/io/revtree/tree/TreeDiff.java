@@ -112,7 +112,7 @@ public final class TreeDiff {
             }
             return;
         }
-        Iterator<Difference<Node>> differences = from.stored().diff(to.stored());
+        Iterator<Difference<Node>> differences = Container.differences(from, to);
         while (differences.hasNext()) {
             Difference<Node> difference = differences.next();
             child(at, scope, field, difference.key(), difference.left(), difference.right());

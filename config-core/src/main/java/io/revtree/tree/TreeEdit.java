@@ -203,28 +203,33 @@ final class TreeEdit {
 
     /** Restores a node with everything below it, or a whole container, to its state in {@code other}. */
     Node restore(Node root, Node other) {
-        remedy = RESTORE_ABOVE;
-        ChildField container = route.container();
-        if (container != null) {
-            Node owner = route.find(other);
-            Container was = owner == null ? null : owner.container(container);
-            if (was == null && route.find(root) == null) {
-                return root;
-            }
-            return change(
-                    root,
-                    route.length(),
-                    node -> was == null ? node.without(container.number()) : node.with(container, was));
-        }
         Node was = route.find(other);
-        int last = route.length() - 1;
-        if (last < 0) {
-            return other;
-        }
-        if (was == null && route.find(root) == null) {
+        ChildField container = route.container();
+        return container == null
+                ? set(root, was)
+                : set(root, container, was == null ? context.empty(container) : was.containerOrEmpty(container));
+    }
+
+    /** Gives the container at the end of the path other children, without any check. */
+    Node set(Node root, ChildField field, Container children) {
+        remedy = RESTORE_ABOVE;
+        if (route.find(root) == null && children.isEmpty()) {
             return root;
         }
-        return change(root, last, owner -> was == null ? without(owner, last) : with(owner, last, was));
+        return change(root, route.length(), node -> node.with(field, children));
+    }
+
+    /** Replaces the node at the end of the path, without any check; null removes it. */
+    Node set(Node root, @Nullable Node node) {
+        remedy = RESTORE_ABOVE;
+        int last = route.length() - 1;
+        if (last < 0) {
+            return Objects.requireNonNull(node);
+        }
+        if (node == null && route.find(root) == null) {
+            return root;
+        }
+        return change(root, last, owner -> node == null ? without(owner, last) : with(owner, last, node));
     }
 
     /** Inserts the element of a list in {@code other} at a position, or at the end of a shorter list. */

@@ -10,6 +10,8 @@ import io.revtree.hooks.Worktree;
 import io.revtree.repository.Repository;
 import io.revtree.secrets.Sealing;
 import io.revtree.store.BlobId;
+import io.revtree.tree.NodeSet;
+import io.revtree.tree.Projection;
 import io.revtree.tree.Tree;
 import io.revtree.walk.NodePlace;
 import java.util.ArrayList;
@@ -23,10 +25,14 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionConditions {
 
     /** Content that a place must have in the state that is edited, and until the transaction is committed. */
-    public record Content(ConfigPath path, int depth, BlobId id) {
+    public record Content(ConfigPath path, int depth, BlobId id, NodeSet visible) {
 
         /** Returns whether a tree has the content. */
         public boolean isIn(Tree tree) {
+            return isInVisible(Projection.of(tree, visible));
+        }
+
+        private boolean isInVisible(Tree tree) {
             try {
                 return tree.contentId(path, depth).equals(id);
             } catch (NodeNotFoundException e) {
@@ -80,7 +86,7 @@ public final class TransactionConditions {
         }
         for (Content content : expected) {
             // Edits of other content would be merged as if they had been made on the wanted one.
-            if (!content.isIn(began) || !content.isIn(now)) {
+            if (!content.isInVisible(began) || !content.isInVisible(now)) {
                 conflicts.add(conflict(content.path, newest, began, now, began));
             }
         }

@@ -1,0 +1,58 @@
+package io.revtree;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rights of an author, for {@link CommitOptions#guardedBy}. A guard judges the author's own change of each commit and preview,
+ * before hooks and checks see it. A merge with a guard is never a fast-forward. Must be thread-safe.
+ */
+public interface CommitGuard {
+
+    /**
+     * Refuses a change by throwing an exception, which the author gets. The guard can be asked several times for one commit, also
+     * about single edits.
+     *
+     * @param change the change, without the edits of before hooks
+     */
+    void judge(Change change);
+
+    /**
+     * Returns the nodes that the author sees. A transaction reads only these, as {@link ConfigSnapshot#within} does, and its
+     * {@code put}, {@code remove} and {@code restore} keep the others, unless they remove a visible node above them.
+     *
+     * @return the nodes; all by default
+     */
+    default Region visible() {
+        return Region.ALL;
+    }
+
+    /**
+     * Returns words that the first line of each message gets, in parentheses.
+     *
+     * @return the words; empty by default, for none
+     */
+    default String note() {
+        return "";
+    }
+
+    /** The change that a guard judges. */
+    interface Change {
+
+        /**
+         * Returns whether the change brings another schema.
+         *
+         * @return true for an upgrade, and for the merge of a branch with a changed schema
+         */
+        boolean changesSchema();
+
+        /**
+         * Returns the first changed place in one region and outside of another, as {@link ConfigDiff#firstChange} does.
+         *
+         * @param in the region that is searched
+         * @param notIn the region that is left out
+         * @return the path; null if there is none
+         */
+        @Nullable
+        String firstChange(Region in, Region notIn);
+    }
+}

@@ -1,0 +1,78 @@
+package io.revtree.tree;
+
+import io.revtree.ConfigPath;
+import io.revtree.schema.ChildField;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Searches for the first difference of two trees in some places. No other place is compared. */
+public final class ChangeSearch {
+
+    private ChangeSearch() {}
+
+    /** Returns whether two trees differ at a path or below it. They may be projections. */
+    public static boolean differs(Tree from, Tree to, ConfigPath path) {
+        Consumer<NodeChange> stop = change -> {
+            throw new FoundException(change.path());
+        };
+        return first(from, to, DiffScope.within(to.spelled(path).segments(), stop)) != null;
+    }
+
+    /**
+     * Returns the first changed node, or container without keys, that one set touches and another one lacks.
+     *
+     * @param skipped places that do not count
+     */
+    public static @Nullable ConfigPath first(Tree from, Tree to, NodeSet in, NodeSet notIn, Set<ConfigPath> skipped) {
+        Scope root = Scope.of(in.root(to), notIn.root(to), skipped);
+        return root == null ? null : first(from, to, root);
+    }
+
+    private static @Nullable ConfigPath first(Tree from, Tree to, DiffScope scope) {
+        try {
+            TreeDiff.between(from, to, scope);
+            return null;
+        } catch (FoundException e) {
+            return e.path;
+        }
+    }
+
+    private record Scope(SetState in, SetState notIn, Set<ConfigPath> skipped) implements DiffScope {
+
+        static @Nullable Scope of(SetState in, SetState notIn, Set<ConfigPath> skipped) {
+            return in.isTouched() && !notIn.isAll() ? new Scope(in, notIn, skipped) : null;
+        }
+
+        @Override
+        public @Nullable DiffScope below(ChildField field) {
+            return of(in.below(field), notIn.below(field), skipped);
+        }
+
+        @Override
+        public @Nullable DiffScope below(String segment) {
+            return of(Objects.requireNonNull(in.below(segment)), Objects.requireNonNull(notIn.below(segment)), skipped);
+        }
+
+        @Override
+        public void accept(NodeChange change) {
+            if (in.isChanged() && !notIn.has() && !skipped.contains(change.path())) {
+                throw new FoundException(change.path());
+            }
+        }
+    }
+
+    /** Ends a comparison. */
+    private static final class FoundException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient ConfigPath path;
+
+        FoundException(ConfigPath path) {
+            super("", null, false, false);
+            this.path = path;
+        }
+    }
+}
