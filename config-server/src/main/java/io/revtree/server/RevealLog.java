@@ -1,15 +1,16 @@
 package io.revtree.server;
 
 import com.google.gson.JsonObject;
-import io.revtree.service.Reveal;
+import com.google.gson.JsonPrimitive;
+import io.revtree.server.login.Caller;
+import io.revtree.service.access.Audit;
 import io.revtree.service.json.AsciiJson;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The record of each read with plain secrets: a line in the log, and a count in the metrics. Thread-safe. */
-final class RevealLog implements Consumer<Reveal> {
+final class RevealLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.reveals");
 
@@ -19,18 +20,17 @@ final class RevealLog implements Consumer<Reveal> {
         count = metrics == null ? () -> {} : metrics.revealCounter();
     }
 
-    @Override
-    public void accept(Reveal reveal) {
-        JsonObject line = new JsonObject();
-        line.addProperty("caller", reveal.caller());
-        line.addProperty("path", reveal.path());
-        if (reveal.field() != null) {
-            line.addProperty("field", reveal.field().toString());
-        } else {
-            line.addProperty("depth", reveal.depth());
-        }
-        line.addProperty("commit", reveal.commit().toString());
-        LOG.info("revealed {}", AsciiJson.of(line));
-        count.run();
+    Audit of(Caller caller) {
+        return (event, details) -> {
+            JsonObject line = new JsonObject();
+            line.addProperty("caller", caller.name());
+            details.forEach((name, value) -> line.add(
+                    name,
+                    value instanceof Number number ? new JsonPrimitive(number) : new JsonPrimitive(value.toString())));
+            if (event.equals("reveal")) {
+                LOG.info("revealed {}", AsciiJson.of(line));
+                count.run();
+            }
+        };
     }
 }

@@ -24,6 +24,8 @@ import io.revtree.server.transport.PathPrefix;
 import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.TreeService;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
@@ -41,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -167,6 +170,7 @@ public final class RevtreeServer implements AutoCloseable {
 
         private final ConfigRoot root;
         private final List<Login> logins = new ArrayList<>();
+        private @Nullable Supplier<AccessPolicy> policies;
         private @Nullable KvStore store;
         private @Nullable ServerMetrics metrics;
         private @Nullable Duration retention;
@@ -224,6 +228,27 @@ public final class RevtreeServer implements AutoCloseable {
          */
         public Builder tokens(TokenFile file) {
             logins.add(file::caller);
+            return this;
+        }
+
+        /**
+         * Gives callers rights by path. Anything that the policy does not grant is refused, except to admins.
+         *
+         * @param policy the rights of each caller, and the protected paths
+         * @return this builder
+         */
+        public Builder access(AccessPolicy policy) {
+            return access(() -> policy);
+        }
+
+        /**
+         * Gives callers rights by a policy that can be replaced while the server runs, as that of an access file is.
+         *
+         * @param inForce returns the policy for each request, as the same object until it changes
+         * @return this builder
+         */
+        public Builder access(Supplier<AccessPolicy> inForce) {
+            policies = inForce;
             return this;
         }
 
@@ -477,7 +502,9 @@ public final class RevtreeServer implements AutoCloseable {
             Limits limits = new Limits(jetty, budget, new BodyLimit(bodyBytesMax, bodyBytesPerSecond));
             RootService service = new RootService(root, isStrict);
             RevealLog reveals = new RevealLog(metrics);
-            Function<Caller, TreeService> trees = caller -> service.as(caller.name(), caller.mayReveal(), reveals);
+            Access access = new Access(root, policies, caller -> caller);
+            Function<Caller, TreeService> trees =
+                    caller -> service.as(access.permit(caller.identity(), reveals.of(caller)));
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches();
             StoreResource storeResource = new StoreResource(store, budget);

@@ -29,6 +29,11 @@ public interface Feed {
     /** Returns whether the branch is known to be deleted. Listeners are not told of that. */
     boolean isDeleted();
 
+    /** Returns whether the caller may still read anything that the pattern can match. Otherwise, its watches get no events. */
+    default boolean isPermitted() {
+        return true;
+    }
+
     /** A running watch. */
     interface Watch extends Registration {
 

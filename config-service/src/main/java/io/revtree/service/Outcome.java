@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param undone the commit that an undo takes back; null for other writes
  * @param result the node that {@link WriteOptions#result()} names, as a dry run would leave it; null if it would be absent
  * @param deadline the state of the commit's {@link WriteOptions#deadline() deadline}; null if the commit does not wait for a confirmation
+ * @param proposal the proposal that the write has opened or landed; null for other writes
  */
 public record Outcome(
         Kind kind,
@@ -35,11 +36,12 @@ public record Outcome(
         @Nullable ChangeId changeId,
         @Nullable Commit undone,
         @Nullable Message result,
-        @Nullable DeadlineStatus deadline) {
+        @Nullable DeadlineStatus deadline,
+        @Nullable Proposal proposal) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED =
-            new Outcome(Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null, null);
+            new Outcome(Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null, null, null);
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -53,7 +55,7 @@ public record Outcome(
 
     /** Returns the outcome of a write that has moved its branch. */
     public static Outcome committed(Commit commit, FirstChanges changes) {
-        return new Outcome(Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null, null);
+        return new Outcome(Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null, null, null);
     }
 
     /** Returns the outcome of a dry run, with at most so many of its changes. */
@@ -68,24 +70,71 @@ public record Outcome(
                 preview.changeId(),
                 null,
                 null,
+                null,
                 null);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit takenBack) {
         return new Outcome(
-                kind, commit, changes, conflicts, violations, violationCount, changeId, takenBack, result, deadline);
+                kind,
+                commit,
+                changes,
+                conflicts,
+                violations,
+                violationCount,
+                changeId,
+                takenBack,
+                result,
+                deadline,
+                proposal);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
         return new Outcome(
-                kind, commit, changes, conflicts, violations, violationCount, changeId, undone, node, deadline);
+                kind,
+                commit,
+                changes,
+                conflicts,
+                violations,
+                violationCount,
+                changeId,
+                undone,
+                node,
+                deadline,
+                proposal);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
     public Outcome waiting(@Nullable DeadlineStatus status) {
         return new Outcome(
-                kind, commit, changes, conflicts, violations, violationCount, changeId, undone, result, status);
+                kind,
+                commit,
+                changes,
+                conflicts,
+                violations,
+                violationCount,
+                changeId,
+                undone,
+                result,
+                status,
+                proposal);
+    }
+
+    /** Returns this outcome with the proposal that it belongs to. */
+    public Outcome of(Proposal opened) {
+        return new Outcome(
+                kind,
+                commit,
+                changes,
+                conflicts,
+                violations,
+                violationCount,
+                changeId,
+                undone,
+                result,
+                deadline,
+                opened);
     }
 }

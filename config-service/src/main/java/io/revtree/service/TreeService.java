@@ -130,6 +130,13 @@ public interface TreeService {
     Confirmations confirmations();
 
     /**
+     * Returns the proposals of the tree.
+     *
+     * @return the means to propose, review and land, for this caller
+     */
+    Proposals proposals();
+
+    /**
      * Keeps a commit from prunes, as the base of a folder that was exported from it, until the folder is applied or exported again.
      *
      * @param folder the name of the folder

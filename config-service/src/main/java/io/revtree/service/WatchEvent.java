@@ -2,6 +2,7 @@ package io.revtree.service;
 
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import io.revtree.Region;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,16 @@ public sealed interface WatchEvent {
      * @param commit the commit, or the newest of the skipped ones
      * @param skippedFrom the last commit before the skipped ones; null if none was skipped
      * @param changes the changes
+     * @param audience an object that is the same for all callers who get this event for the commit and the pattern
      */
-    record Changed(Commit commit, @Nullable Commit skippedFrom, List<ConfigChange> changes) implements WatchEvent {}
+    record Changed(Commit commit, @Nullable Commit skippedFrom, List<ConfigChange> changes, Object audience)
+            implements WatchEvent {
+
+        /** Creates an event for callers who may read everything. */
+        public Changed(Commit commit, @Nullable Commit skippedFrom, List<ConfigChange> changes) {
+            this(commit, skippedFrom, changes, Region.ALL);
+        }
+    }
 
     /**
      * A state that replaces everything that the listener knows.

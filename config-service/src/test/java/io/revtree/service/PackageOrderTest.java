@@ -12,17 +12,21 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each package of the service imports only those listed before it, and only the last one touches a tree. */
+/** Each package of the service imports only those listed before it, and no request or answer touches a tree. */
 class PackageOrderTest {
 
+    private static final String ACCESS = "io.revtree.service.access";
+    private static final String FILTER = "io.revtree.service.filter";
     private static final String ROOT = "io.revtree.service.root";
 
     private static final List<String> ORDER = List.of(
             "io.revtree.service.yaml",
             "io.revtree.service.request",
             "io.revtree.service.value",
+            ACCESS,
             "io.revtree.service",
             "io.revtree.service.json",
+            FILTER,
             ROOT);
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -48,7 +52,7 @@ class PackageOrderTest {
     @Test
     void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
         assertThat(CLASSES.stream()
-                        .filter(type -> !type.getPackageName().equals(ROOT))
+                        .filter(type -> !List.of(ACCESS, FILTER, ROOT).contains(type.getPackageName()))
                         .flatMap(PackageOrderTest::usedBy))
                 .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));
     }

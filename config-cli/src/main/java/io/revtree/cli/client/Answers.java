@@ -249,6 +249,7 @@ record Answers(Schemas schemas) {
                 nodeOrNull(answer, "result"),
                 answer.has("deadline")
                         ? RemoteConfirmations.read(member(answer, "deadline").getAsJsonObject())
-                        : null);
+                        : null,
+                null);
     }
 }

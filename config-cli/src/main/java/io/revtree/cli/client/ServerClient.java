@@ -15,6 +15,7 @@ import io.revtree.json.JsonCodec;
 import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.Proposals;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
@@ -259,6 +260,11 @@ public final class ServerClient implements TreeService, AutoCloseable {
     @Override
     public Feed feed(@Nullable String name, String pattern) {
         return new RemoteFeed(this, connection, answers, head(name), pattern);
+    }
+
+    @Override
+    public Proposals proposals() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -44,7 +44,9 @@ final class GrpcFaults {
             return status;
         }
         FaultKind kind = fault instanceof Refusal refusal ? refusal.kind() : RequestException.kindOf(fault);
-        Code code = fault instanceof Refusal refusal ? code(refusal) : code(kind);
+        Code code = fault instanceof Refusal refusal
+                ? code(refusal)
+                : RequestException.isForbidden(fault) ? Code.PERMISSION_DENIED : code(kind);
         if (code == Code.INTERNAL || code == Code.DATA_LOSS) {
             LOG.warn("/{} failed", method, fault);
         }

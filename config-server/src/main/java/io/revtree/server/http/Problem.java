@@ -41,7 +41,11 @@ public final class Problem {
         HttpFault own = fault instanceof HttpFault refused ? refused : null;
         FaultKind kind = own == null ? RequestException.kindOf(fault) : own.kind();
         FaultReason reason = FaultReason.of(fault);
-        int status = own != null ? own.status() : reason == FaultReason.CONDITION_FAILED ? 412 : status(kind);
+        int status = own != null
+                ? own.status()
+                : reason == FaultReason.CONDITION_FAILED
+                        ? 412
+                        : RequestException.isForbidden(fault) ? 403 : status(kind);
         Reply reply = Reply.json(status, TYPE, out -> {
             out.beginObject();
             out.name("title").value(HttpStatus.getMessage(status));

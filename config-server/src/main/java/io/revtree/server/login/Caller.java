@@ -3,6 +3,7 @@ package io.revtree.server.login;
 import io.revtree.server.Role;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
+import io.revtree.service.access.Identity;
 import io.revtree.service.request.WriteOptions;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -26,6 +27,12 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
     /** Creates a caller whose login ends with the server. */
     public Caller(String name, Role role, boolean byCookie) {
         this(name, role, byCookie, () -> true);
+    }
+
+    /** Returns this caller as rights know it. */
+    public Identity identity() {
+        return new Identity(
+                name, isAnonymous ? Identity.Ceiling.ANONYMOUS_ADMIN : Identity.Ceiling.valueOf(role.name()));
     }
 
     /**

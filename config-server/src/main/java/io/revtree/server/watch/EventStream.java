@@ -111,7 +111,7 @@ final class EventStream {
      * that reconnects does not begin at an event of long ago. Ends the stream instead if the login has ended.
      */
     void beat() {
-        if (caller.isLoggedIn()) {
+        if (caller.isLoggedIn() && feed.isPermitted()) {
             sendPosition();
         } else {
             close();

@@ -41,6 +41,9 @@ public enum FaultReason {
     UNFIT(RequestException.Reason.UNFIT),
     CONDITION_FAILED(RequestException.Reason.CONDITION_FAILED),
     NOTHING_TO_UNDO(RequestException.Reason.NOTHING_TO_UNDO),
+    FORBIDDEN(RequestException.Reason.FORBIDDEN),
+    PROTECTED(RequestException.Reason.PROTECTED),
+    HIDDEN_CONFLICT(RequestException.Reason.HIDDEN_CONFLICT),
 
     NO_SUCH_NODE(NodeNotFoundException.class, NodeNotFoundException::new),
     NOT_A_CONTAINER(NotAContainerException.class, NotAContainerException::new),

@@ -5,6 +5,9 @@ import java.util.List;
 /** A condition under which edits land. */
 public sealed interface Condition {
 
+    /** Returns the path of the node or the container. */
+    String path();
+
     /**
      * A place that nobody else changes after the state that is edited.
      *

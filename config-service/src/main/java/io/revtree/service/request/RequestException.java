@@ -17,7 +17,13 @@ public final class RequestException extends ConfigException {
         /** A condition of the request does not hold. */
         CONDITION_FAILED(FaultKind.CONFLICT),
         /** The history has no commit that an undo can take back. */
-        NOTHING_TO_UNDO(FaultKind.CONFLICT);
+        NOTHING_TO_UNDO(FaultKind.CONFLICT),
+        /** The caller lacks a right. */
+        FORBIDDEN(FaultKind.REFUSED),
+        /** The change must be proposed, since it reaches a protected path. */
+        PROTECTED(FaultKind.REFUSED),
+        /** The change has a conflict that the caller may not read. */
+        HIDDEN_CONFLICT(FaultKind.CONFLICT);
 
         private final FaultKind kind;
 
@@ -42,6 +48,16 @@ public final class RequestException extends ConfigException {
     /** Returns the exception for a request that does not fit the tree. */
     public static RequestException unfit(String message) {
         return new RequestException(Reason.UNFIT, message);
+    }
+
+    /** Returns the exception for a caller who lacks a right. */
+    public static RequestException forbidden(String message) {
+        return new RequestException(Reason.FORBIDDEN, message);
+    }
+
+    /** Returns whether a fault is a refusal by rights, which HTTP answers with 403. */
+    public static boolean isForbidden(Throwable fault) {
+        return fault instanceof RequestException refused && refused.reason.kind == FaultKind.REFUSED;
     }
 
     /** Returns the exception for a condition that does not hold. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoresRules whether the rules of the tree refuse nothing. A server allows this to admins only
  * @param keepsViolations whether changed rules are accepted although the data violates them. A server allows this to admins only
  * @param deadline when the commit is taken back unless it is confirmed; null for never
+ * @param passage the way to protected paths
  */
 public record WriteOptions(
         @Nullable String message,
@@ -28,7 +29,8 @@ public record WriteOptions(
         @Nullable String result,
         boolean ignoresRules,
         boolean keepsViolations,
-        @Nullable Deadline deadline) {
+        @Nullable Deadline deadline,
+        Passage passage) {
 
     /**
      * Creates the options of a write that the rules of the tree bind.
@@ -47,7 +49,7 @@ public record WriteOptions(
             Choices choices,
             int changesMax,
             @Nullable String result) {
-        this(message, isDryRun, expect, choices, changesMax, result, false, false, null);
+        this(message, isDryRun, expect, choices, changesMax, result, false, false, null, Passage.DIRECT);
     }
 
     /**
@@ -58,7 +60,8 @@ public record WriteOptions(
      * @return the changed options
      */
     public WriteOptions waiving(boolean ignoring, boolean keeping) {
-        return new WriteOptions(message, isDryRun, expect, choices, changesMax, result, ignoring, keeping, deadline);
+        return new WriteOptions(
+                message, isDryRun, expect, choices, changesMax, result, ignoring, keeping, deadline, passage);
     }
 
     /**
@@ -69,7 +72,13 @@ public record WriteOptions(
      */
     public WriteOptions confirming(@Nullable Deadline within) {
         return new WriteOptions(
-                message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, within);
+                message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, within, passage);
+    }
+
+    /** Returns these options with another way to protected paths. */
+    public WriteOptions by(Passage way) {
+        return new WriteOptions(
+                message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, deadline, way);
     }
 
     /**
@@ -80,7 +89,16 @@ public record WriteOptions(
      */
     public WriteOptions expecting(ChangeId change) {
         return new WriteOptions(
-                message, isDryRun, change, choices, changesMax, result, ignoresRules, keepsViolations, deadline);
+                message,
+                isDryRun,
+                change,
+                choices,
+                changesMax,
+                result,
+                ignoresRules,
+                keepsViolations,
+                deadline,
+                passage);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.revtree.Conflict;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
+import io.revtree.Region;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.PreparedApply;
@@ -25,6 +26,11 @@ import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
+import io.revtree.service.filter.NamedPlaces;
+import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.filter.WriteGuard;
+import io.revtree.service.filter.WriteResults;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
@@ -35,6 +41,8 @@ import io.revtree.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +55,11 @@ final class BranchHead extends SnapshotState implements TreeHead {
     private static final Logger LOG = LoggerFactory.getLogger(BranchHead.class);
 
     private final ConfigBranch branch;
+    private final WriteResults results;
 
-    BranchHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec, RevealRight right) {
-        super(root, branch.refresh(), codec, right);
+    BranchHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec, ReadFilter filter) {
+        super(root, branch.refresh(), codec, filter);
+        this.results = new WriteResults(filter, snapshot);
         this.branch = branch;
     }
 
@@ -63,16 +73,24 @@ final class BranchHead extends SnapshotState implements TreeHead {
         if (options.result() != null) {
             throw RequestException.malformed("result shows edits as they are merged; leave it out for a folder");
         }
-        ConfigBranch target = branch.with(commitOptions(options));
-        PreparedApply apply = new Deciding(root, target, options.choices())
-                .merging(decide -> target.prepareApply(folder, how, decide, progress));
-        return new FolderOutcome(end(apply, options), apply.report());
+        // A plan is for everybody who may read its folder, as the pipeline of a pull request is.
+        CommitOptions rights = options.isDryRun() ? CommitOptions.standard() : guard(options);
+        ConfigBranch target = target(rights, filter.permit().revealable() == Region.ALL, options);
+        return results.of(() -> {
+            PreparedApply apply = new Deciding(root, target, options.choices(), results)
+                    .merging(decide -> target.prepareApply(folder, how, decide, progress));
+            return new FolderOutcome(end(apply, options), apply.report());
+        });
     }
 
     @Override
     public String seal(String path, FieldPath field, ByteString plain) {
         if (plain.size() > SEALED_BYTES_MAX) {
             throw RequestException.unfit("the value has more than " + SEALED_BYTES_MAX + " bytes; seal a smaller one");
+        }
+        if (filter.permit().isByRules()
+                && !filter.permit().writable(branch()).extent(snapshot, path).hasPlace()) {
+            throw filter.permit().refusal("seal a value for " + path);
         }
         String text = NodeValues.checked(() -> snapshot.seal(path, field.toString(), plain));
         return SecretField.isBytes(this, path, field)
@@ -86,10 +104,38 @@ final class BranchHead extends SnapshotState implements TreeHead {
                 && !(options.isDryRun() && write instanceof Write.Edits edits && edits.base() != null)) {
             throw RequestException.malformed("result shows edits as they are merged; give base and dry_run too");
         }
-        ConfigBranch target = branch.with(commitOptions(options));
-        Deciding choices = new Deciding(root, target, options.choices());
+        CommitOptions rights = guard(options);
+        NamedPlaces named = new NamedPlaces(filter, snapshot);
+        named.check(write);
+        ConfigBranch target = target(rights, named.mayUseKey(write), options);
+        return results.of(() -> write(target, write, options));
+    }
+
+    private CommitOptions guard(WriteOptions options) {
+        if (options.passage() == Passage.PROPOSAL) {
+            throw new UnsupportedOperationException();
+        }
+        return new WriteGuard(filter.permit(), branch(), options.passage()).options();
+    }
+
+    private ConfigBranch target(CommitOptions rights, boolean mayUseKey, WriteOptions options) {
+        return branch.with(mayUseKey ? rights : rights.withoutKeyring()).with(commitOptions(options));
+    }
+
+    private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
+        Deciding choices = new Deciding(root, target, options.choices(), results);
         if (write instanceof Write.Edits edits) {
-            return edit(target, edits.base(), new EditRun(edits, snapshot, this::schemaOf, codec), choices, options);
+            return edit(
+                    target,
+                    edits.base(),
+                    new EditRun(
+                            edits,
+                            snapshot,
+                            this::schemaOf,
+                            codec,
+                            filter.permit().readable()),
+                    choices,
+                    options);
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
@@ -106,7 +152,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
             return end(choices.merging(decide -> target.prepareRevert(revert.revision(), decide)), options);
         }
         if (write instanceof Write.CherryPick pick) {
-            return end(choices.merging(decide -> target.prepareCherryPick(pick.revision(), decide)), options);
+            ConfigBranch picking = options.message() == null ? withReadableMessage(target, pick.revision()) : target;
+            return end(choices.merging(decide -> picking.prepareCherryPick(pick.revision(), decide)), options);
         }
         Write.Undo undo = (Write.Undo) write;
         FieldPath field = undo.field();
@@ -115,6 +162,15 @@ final class BranchHead extends SnapshotState implements TreeHead {
                 : new FieldUndoing(root, snapshot, undo.path(), field, options.message());
         return edit(target, snapshot.commit().id().toString(), undoing, choices, options)
                 .undoing(undoing.undone());
+    }
+
+    /** Keeps a cherry-pick from copying a message that its author may not read. */
+    private ConfigBranch withReadableMessage(ConfigBranch target, String revision) {
+        if (!filter.hides()) {
+            return target;
+        }
+        String message = filter.state(root.at(revision)).commit().message();
+        return target.with(CommitOptions.standard().message(message.isEmpty() ? "cherry-pick " + revision : message));
     }
 
     private static CommitOptions commitOptions(WriteOptions options) {
@@ -152,7 +208,9 @@ final class BranchHead extends SnapshotState implements TreeHead {
             Outcome outcome = undecided.isEmpty()
                     ? end(transaction, options)
                     : Outcome.previewed(
-                            new ConfigPreview(transaction.preview().changes(), undecided), options.changesMax());
+                            results.preview(
+                                    new ConfigPreview(transaction.preview().changes(), undecided)),
+                            options.changesMax());
             String result = options.result();
             return result == null || !transaction.exists(result)
                     ? outcome
@@ -162,13 +220,26 @@ final class BranchHead extends SnapshotState implements TreeHead {
 
     private Outcome end(PreparedCommit commit, WriteOptions options) {
         if (options.isDryRun()) {
-            return Outcome.previewed(commit.preview(), options.changesMax());
+            return Outcome.previewed(results.preview(commit.preview()), options.changesMax());
         }
         CommitOutcome outcome = commit.submit();
-        return outcome.kind() == CommitOutcome.Kind.UNCHANGED
-                ? Outcome.UNCHANGED
-                : Outcome.committed(outcome.commit(), landedChanges(outcome, options.changesMax()))
-                        .waiting(landedDeadline(outcome.commit(), options.deadline()));
+        if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
+            return Outcome.UNCHANGED;
+        }
+        Commit made = outcome.commit();
+        if (options.passage() == Passage.OVERRIDE) {
+            filter.permit()
+                    .audit()
+                    .record(
+                            "override",
+                            new TreeMap<>(Map.of(
+                                    "branch", branch(), "commit", made.id().toString())));
+        }
+        // The author knows the message, whatever hooks have added to the change.
+        return Outcome.committed(
+                        filter.hides() ? made.withoutRevision(made.message()) : made,
+                        landedChanges(outcome, options.changesMax()))
+                .waiting(landedDeadline(made, options.deadline()));
     }
 
     /**
@@ -201,7 +272,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
     /** Returns the changes of a landed commit; none if they are unreadable, so that it does not appear to fail. */
     private FirstChanges landedChanges(CommitOutcome outcome, int max) {
         try {
-            return max == 0 ? FirstChanges.NONE : first(root.diff(outcome), max);
+            return max == 0 ? FirstChanges.NONE : first(filter.diff(root.diff(outcome)), max);
         } catch (ConfigException | StoreException e) {
             LOG.warn(
                     "commit {} has landed, but its changes cannot be read: {}",

@@ -13,6 +13,7 @@ import io.revtree.MergeChoice;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PreparedCommit;
 import io.revtree.RevisionId;
+import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Choices;
 import java.util.HashMap;
 import java.util.List;
@@ -28,10 +29,12 @@ final class Deciding {
     private final ConfigRoot root;
     private final ConfigBranch branch;
     private final Choices choices;
+    private final WriteResults results;
     private final ConflictChoices take;
     private final Map<List<String>, MergeChoice> decisions = new HashMap<>();
 
-    Deciding(ConfigRoot root, ConfigBranch branch, Choices choices) {
+    Deciding(ConfigRoot root, ConfigBranch branch, Choices choices, WriteResults results) {
+        this.results = results;
         this.root = root;
         this.branch = branch;
         this.choices = choices;
@@ -68,12 +71,14 @@ final class Deciding {
     }
 
     private Function<Conflict, MergeChoice> decide(ConfigSnapshot head, Supplier<ConfigPreview> undecided) {
-        Function<Conflict, MergeChoice> byPlace = take.in(
-                head,
-                choices.isInAdvance()
-                        ? () -> new ConfigPreview(List.of(), undecided.get().conflicts())
-                        : undecided);
+        Function<Conflict, MergeChoice> byPlace = take.in(results.filter().state(head), () -> {
+            ConfigPreview shown = results.preview(undecided.get());
+            return choices.isInAdvance() ? new ConfigPreview(List.of(), shown.conflicts()) : shown;
+        });
         return conflict -> {
+            if (!results.isShown(conflict)) {
+                return MergeChoice.LEAVE;
+            }
             MergeChoice side = byPlace.apply(conflict);
             return side != MergeChoice.LEAVE
                     ? side

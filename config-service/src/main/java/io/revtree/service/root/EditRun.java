@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.json.JsonCodec;
 import io.revtree.schema.ChildField;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The conditions and edits of one request, made in a transaction. Each try of the commit runs them again. */
@@ -28,6 +30,10 @@ final class EditRun implements Consumer<ConfigTransaction> {
     private final ConfigSnapshot head;
     private final Function<Descriptor, Schema> schemaOf;
     private final JsonCodec codec;
+
+    /** Tests whether a container can have children that the transaction does not list. */
+    private final Predicate<String> isPartlyHidden;
+
     private final PositionGuard positions = new PositionGuard();
 
     /**
@@ -36,7 +42,13 @@ final class EditRun implements Consumer<ConfigTransaction> {
      * @param head the state whose schema spells the paths
      * @param schemaOf returns the schema that the type of a node belongs to
      */
-    EditRun(Write.Edits request, ConfigSnapshot head, Function<Descriptor, Schema> schemaOf, JsonCodec codec) {
+    EditRun(
+            Write.Edits request,
+            ConfigSnapshot head,
+            Function<Descriptor, Schema> schemaOf,
+            JsonCodec codec,
+            Region visible) {
+        this.isPartlyHidden = path -> visible.extent(head, path) != Region.Extent.ALL;
         this.schemaOf = schemaOf;
         this.request = request;
         this.head = head;
@@ -118,7 +130,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         }
         Set<String> existing = Set.copyOf(present);
         wanted.forEach((key, child) -> {
-            if (existing.contains(key)) {
+            if (existing.contains(key) || isPartlyHidden.test(path)) {
                 transaction.put(container.with(key).toString(), child);
             } else {
                 transaction.add(path, child);

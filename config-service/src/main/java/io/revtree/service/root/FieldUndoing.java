@@ -199,8 +199,9 @@ final class FieldUndoing implements UndoEdits {
         }
         String container = head.canonicalPath(path).above().toString();
         try (ConfigTransaction trial = root.begin(head.commit().id().toString())) {
+            long count = trial.count(container);
             trial.restore(path, commit.parents().get(0).toString());
-            if (trial.count(container) != head.count(container)) {
+            if (trial.count(container) != count) {
                 throw new ShiftedElementException(path, container);
             }
         }

@@ -5,15 +5,18 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.FieldPath;
+import io.revtree.Region;
 import io.revtree.SecretException;
 import io.revtree.Violation;
 import io.revtree.service.NodeReader;
-import io.revtree.service.Reveal;
 import io.revtree.service.Unrevealed;
+import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.value.NodeValues;
 import io.revtree.value.NestedValue;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +25,12 @@ final class RevealingReader implements NodeReader {
 
     private final ConfigSnapshot sealed;
     private final ConfigSnapshot plain;
-    private final RevealRight right;
+    private final ReadFilter filter;
     private final Unrevealed unrevealed;
 
-    RevealingReader(ConfigRoot root, ConfigSnapshot sealed, RevealRight right, Unrevealed unrevealed) {
-        if (!right.isGranted()) {
-            throw new SecretException(null, right.caller() + " may not reveal secrets");
+    RevealingReader(ConfigRoot root, ConfigSnapshot sealed, ReadFilter filter, Unrevealed unrevealed) {
+        if (filter.permit().revealable() == Region.NONE) {
+            throw filter.permit().refusal("reveal secrets");
         }
         if (!root.hasKeyring()) {
             throw new SecretException(
@@ -36,13 +39,14 @@ final class RevealingReader implements NodeReader {
                             + " server with it");
         }
         this.sealed = sealed;
-        this.plain = sealed.revealed(unrevealed::add);
-        this.right = right;
+        this.plain = sealed.revealed(filter.permit().revealable(), unrevealed::add);
+        this.filter = filter;
         this.unrevealed = unrevealed;
     }
 
     @Override
     public Message get(String path, int depth) {
+        require(path, depth != 0);
         Message node = plain.get(path, depth);
         log(path, null, depth);
         return node;
@@ -50,12 +54,14 @@ final class RevealingReader implements NodeReader {
 
     @Override
     public NestedValue get(String path, FieldPath field) {
+        require(path, false);
         // The sealed node resolves the selectors, as it does without revealing.
         NestedValue stored = NodeValues.present(path, NodeValues.of(sealed.schema(), sealed.get(path, 0)), field);
         FieldPath byPositions = stored.pathByPositions();
         List<Violation> spoiled = new ArrayList<>();
-        NestedValue node =
-                NodeValues.of(sealed.schema(), sealed.revealed(spoiled::add).get(path, 0));
+        NestedValue node = NodeValues.of(
+                sealed.schema(),
+                sealed.revealed(filter.permit().revealable(), spoiled::add).get(path, 0));
         spoiled.stream()
                 .filter(value -> node.at(FieldPath.parse(value.field()))
                         .pathByPositions()
@@ -67,17 +73,32 @@ final class RevealingReader implements NodeReader {
 
     @Override
     public Stream<Message> list(String container, int depth) {
+        require(container, true);
         ConfigPath path = ConfigPath.parse(container);
-        return sealed.keys(container).map(key -> get(path.with(key).toString(), depth));
+        return sealed.keys(container).map(key -> {
+            String child = path.with(key).toString();
+            return mayReveal(child, depth != 0) ? get(child, depth) : sealed.get(child, depth);
+        });
+    }
+
+    private void require(String path, boolean isDeep) {
+        filter.require(sealed, path);
+        if (!mayReveal(path, isDeep)) {
+            throw filter.permit().refusal("reveal the secrets of " + path);
+        }
+    }
+
+    /** Returns whether a read can have any plain secret. Those that the caller may not reveal stay sealed in it. */
+    private boolean mayReveal(String path, boolean isDeep) {
+        Region.Extent extent = filter.permit().revealable().extent(sealed, path);
+        return isDeep ? extent != Region.Extent.NONE : extent.hasPlace();
     }
 
     private void log(String path, @Nullable FieldPath field, int depth) {
-        right.log()
-                .accept(new Reveal(
-                        right.caller(),
-                        sealed.commit().id(),
-                        sealed.canonicalPath(path).toString(),
-                        field,
-                        depth));
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("path", sealed.canonicalPath(path).toString());
+        details.put(field == null ? "depth" : "field", field == null ? depth : field.toString());
+        details.put("commit", sealed.commit().id().toString());
+        filter.permit().audit().record("reveal", details);
     }
 }

@@ -11,16 +11,23 @@ import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
 import io.revtree.service.FirstChanges;
-import io.revtree.service.Reveal;
+import io.revtree.service.Proposals;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.Audit;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.filter.RefRights;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -29,7 +36,7 @@ import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The service on an open root, which it does not close. Thread-safe. */
@@ -38,7 +45,8 @@ public final class RootService implements TreeService {
     private final ConfigRoot root;
     private final CommitOptions options;
     private final JsonCodec codec;
-    private final RevealRight right;
+    private final Permit permit;
+    private final ReadFilter filter;
 
     /**
      * Creates a service whose commits have the root's author. Its user has the root, and so may reveal what that can.
@@ -51,34 +59,30 @@ public final class RootService implements TreeService {
                 isStrict ? CommitOptions.standard().strict() : CommitOptions.standard(),
                 JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes)
                         .withSecrets(type -> root.schemaOf(type).secretFields()),
-                new RevealRight("", true, reveal -> {}));
+                Access.byRoles(root).permit(new Identity("", Identity.Ceiling.ADMIN), Audit.NONE));
     }
 
-    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec, RevealRight right) {
+    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec, Permit permit) {
         this.root = root;
         this.options = options;
         this.codec = codec;
-        this.right = right;
+        this.permit = permit;
+        this.filter = new ReadFilter(root, permit);
     }
 
-    /** Returns the service for a caller who may not reveal. */
+    /** Returns the service for a caller who may do everything but reveal. */
     public TreeService as(String caller) {
-        return as(caller, false, reveal -> {});
+        return as(Access.byRoles(root).permit(new Identity(caller, Identity.Ceiling.ANONYMOUS_ADMIN), Audit.NONE));
     }
 
-    /**
-     * Returns the service for one caller, who is the author of its commits. The call is cheap enough for each request.
-     *
-     * @param mayReveal whether the caller may reveal; the commits of other callers are made without the private key
-     * @param log takes each read with plain secrets, before its values are returned
-     */
-    public TreeService as(String caller, boolean mayReveal, Consumer<Reveal> log) {
-        return new RootService(root, options.author(caller), codec, new RevealRight(caller, mayReveal, log));
+    /** Returns the service for one caller, who is the author of its commits. The call is cheap enough for each request. */
+    public TreeService as(Permit permit) {
+        return new RootService(root, options.author(permit.caller().name()), codec, permit);
     }
 
     @Override
     public boolean canReveal() {
-        return right.isGranted() && root.hasKeyring();
+        return permit.revealable() != Region.NONE && root.hasKeyring();
     }
 
     @Override
@@ -97,12 +101,12 @@ public final class RootService implements TreeService {
 
     @Override
     public TreeHead head(@Nullable String branch) {
-        return new BranchHead(root, branch(branch).with(right.restrict(options)), codec, right);
+        return new BranchHead(root, branch(branch).with(options), codec, filter);
     }
 
     @Override
     public TreeState at(@Nullable String revision) {
-        return new SnapshotState(root, revision == null ? root.refresh() : root.at(revision), codec, right);
+        return new SnapshotState(root, revision == null ? root.refresh() : root.at(revision), codec, filter);
     }
 
     @Override
@@ -114,7 +118,18 @@ public final class RootService implements TreeService {
             return new Comparison(diff::forEach, mergeBase);
         }
         String place = diff.canonicalPath(path).toString();
+        if (filter.hides()) {
+            requireInEither(place, orBranch(request.to()), request.from());
+        }
         return new Comparison(action -> diff.forEachWithin(place, action), mergeBase);
+    }
+
+    /** Refuses a path that may not be read. It is spelled by one of the two schemas. */
+    private void requireInEither(String path, String to, String from) {
+        if (filter.extent(root.at(to), path) == Region.Extent.NONE
+                && filter.extent(root.at(from), path) == Region.Extent.NONE) {
+            throw permit.refusal("read " + path);
+        }
     }
 
     @Override
@@ -126,11 +141,12 @@ public final class RootService implements TreeService {
     }
 
     private @Nullable Commit mergeBase(DiffRequest request) {
-        return request.isFromMergeBase() ? root.mergeBase(request.from(), orBranch(request.to())) : null;
+        return request.isFromMergeBase() ? filter.commit(root.mergeBase(request.from(), orBranch(request.to()))) : null;
     }
 
     private ConfigDiff diff(DiffRequest request, @Nullable Commit mergeBase) {
-        return root.diff(mergeBase == null ? request.from() : mergeBase.id().toString(), orBranch(request.to()));
+        return filter.diff(
+                root.diff(mergeBase == null ? request.from() : mergeBase.id().toString(), orBranch(request.to())));
     }
 
     private String orBranch(@Nullable String revision) {
@@ -158,7 +174,8 @@ public final class RootService implements TreeService {
         try {
             return commit.parents().isEmpty()
                     ? null
-                    : root.diff(commit.parents().get(0).toString(), commit.id().toString());
+                    : filter.diff(root.diff(
+                            commit.parents().get(0).toString(), commit.id().toString()));
         } catch (PrunedRevisionException e) {
             return null;
         }
@@ -171,12 +188,16 @@ public final class RootService implements TreeService {
 
     @Override
     public SortedMap<String, Commit> refs(RefKind kind, String begins, int limit) {
-        return kind == RefKind.TAG ? root.tags(begins, limit) : root.branches(begins, limit);
+        SortedMap<String, Commit> refs =
+                new TreeMap<>(kind == RefKind.TAG ? root.tags(begins, limit) : root.branches(begins, limit));
+        refs.replaceAll((name, commit) -> filter.commit(commit));
+        return refs;
     }
 
     @Override
     public @Nullable Commit ref(RefKind kind, String name) {
-        return new Refs(root, kind).find(name);
+        Commit commit = new Refs(root, kind).find(name);
+        return commit == null ? null : filter.commit(commit);
     }
 
     @Override
@@ -186,22 +207,40 @@ public final class RootService implements TreeService {
 
     @Override
     public List<DeletedBranch> deletedBranches() {
-        return root.deletedBranches();
+        return root.deletedBranches().stream()
+                .map(each -> new DeletedBranch(each.name(), filter.commit(each.commit()), each.until()))
+                .toList();
     }
 
     @Override
     public Commit setRef(RefKind kind, String name, @Nullable String revision, RefCondition condition) {
-        return new Refs(root, kind).set(name, orBranch(revision), condition);
+        if (!permit.isByRules()) {
+            return new Refs(root, kind).set(name, orBranch(revision), condition);
+        }
+        RefRights rights = new RefRights(root, permit);
+        if (kind == RefKind.BRANCH) {
+            rights.checkNewBranch(name);
+        } else {
+            rights.checkNewTag(name);
+        }
+        // A tag that another caller creates meanwhile must not be moved.
+        RefCondition absent = kind == RefKind.TAG ? new RefCondition(true, condition.commits()) : condition;
+        return filter.commit(new Refs(root, kind).set(name, orBranch(revision), absent));
     }
 
     @Override
     public void deleteRef(RefKind kind, String name, RefCondition condition) {
+        if (permit.isByRules() && kind == RefKind.TAG) {
+            permit.requireAdmin("delete a tag");
+        } else if (permit.isByRules()) {
+            new RefRights(root, permit).checkBranch(name);
+        }
         new Refs(root, kind).delete(name, condition);
     }
 
     @Override
     public Feed feed(@Nullable String branch, String pattern) {
-        return new BranchFeed(root, branch(branch), pattern, codec);
+        return new BranchFeed(root, branch(branch), pattern, codec, permit);
     }
 
     @Override
@@ -211,7 +250,13 @@ public final class RootService implements TreeService {
 
     @Override
     public Confirmations confirmations() {
-        return right.caller().isEmpty() ? root.confirmations() : root.confirmations(right.caller());
+        String caller = permit.caller().name();
+        return caller.isEmpty() ? root.confirmations() : root.confirmations(caller);
+    }
+
+    @Override
+    public Proposals proposals() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

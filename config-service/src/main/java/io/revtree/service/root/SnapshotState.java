@@ -16,6 +16,7 @@ import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
 import io.revtree.Reference;
+import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.Violations;
 import io.revtree.json.JsonCodec;
@@ -27,13 +28,15 @@ import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.Unrevealed;
+import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
 import io.revtree.service.value.SchemaPlace;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,13 +50,19 @@ class SnapshotState implements TreeState {
     final ConfigRoot root;
     final ConfigSnapshot snapshot;
     final JsonCodec codec;
-    private final RevealRight right;
+    final ReadFilter filter;
 
-    SnapshotState(ConfigRoot root, ConfigSnapshot snapshot, JsonCodec codec, RevealRight right) {
+    SnapshotState(ConfigRoot root, ConfigSnapshot whole, JsonCodec codec, ReadFilter filter) {
         this.root = root;
-        this.snapshot = snapshot;
+        this.snapshot = filter.state(whole);
         this.codec = codec.withSecrets(type -> schemaOf(type).secretFields());
-        this.right = right;
+        this.filter = filter;
+    }
+
+    /** Returns the snapshot for a read of a place, unless the caller may read nothing there. */
+    private ConfigSnapshot reading(String path) {
+        filter.require(snapshot, path);
+        return snapshot;
     }
 
     /** Returns the schema for the messages of a type in this state. */
@@ -78,22 +87,22 @@ class SnapshotState implements TreeState {
 
     @Override
     public boolean exists(String path) {
-        return snapshot.exists(path);
+        return isPlace(path) && reading(path).exists(path);
     }
 
     @Override
     public Message get(String path, int depth) {
-        return snapshot.get(path, depth);
+        return reading(path).get(path, depth);
     }
 
     @Override
     public NodeReader revealing(Unrevealed unrevealed) {
-        return new RevealingReader(root, snapshot, right, unrevealed);
+        return new RevealingReader(root, snapshot, filter, unrevealed);
     }
 
     @Override
     public ContentTag tag(String path, int depth) {
-        return new ContentTag(depth, snapshot.revision(path, depth));
+        return new ContentTag(depth, reading(path).revision(path, depth));
     }
 
     @Override
@@ -102,11 +111,14 @@ class SnapshotState implements TreeState {
         if (place.isContainer()) {
             return List.of();
         }
-        boolean exists = snapshot.exists(node);
+        boolean exists = reading(node).exists(node);
         List<ChildSummary> children = new ArrayList<>();
         for (FieldDescriptor field : place.type().getFields()) {
             String below = place.path().field(field.getName()).toString();
-            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField() && isPlace(below)) {
+            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    && !field.isMapField()
+                    && isPlace(below)
+                    && filter.extent(snapshot, below) != Region.Extent.NONE) {
                 long count = !exists ? 0 : field.isRepeated() ? snapshot.count(below) : snapshot.exists(below) ? 1 : 0;
                 children.add(new ChildSummary(field.getName(), field.isRepeated(), count));
             }
@@ -125,65 +137,76 @@ class SnapshotState implements TreeState {
 
     @Override
     public long count(String container) {
-        return snapshot.count(container);
+        return reading(container).count(container);
     }
 
     @Override
     public Stream<String> keys(String container) {
-        return snapshot.keys(container);
+        return reading(container).keys(container);
     }
 
     @Override
     public Page<String> keys(String container, PageRequest page) {
         PageRequest oneMore = new PageRequest(page.after(), page.limit() + 1, page.beginning());
-        return Page.of(snapshot.keys(container, oneMore).stream(), page.limit());
+        return Page.of(reading(container).keys(container, oneMore).stream(), page.limit());
     }
 
     @Override
     public Stream<Message> list(String container, int depth) {
         ConfigPath path = ConfigPath.parse(container);
-        return snapshot.keys(container).map(key -> snapshot.get(path.with(key).toString(), depth));
+        return reading(container)
+                .keys(container)
+                .map(key -> snapshot.get(path.with(key).toString(), depth));
     }
 
     @Override
     public Stream<FoundNode> find(Search search) {
+        filter.requirePattern(snapshot, search.pattern());
         List<Descriptor> types = snapshot.typesOf(search.pattern());
-        ValueFilter filter = new ValueFilter(search.where(), types, schemaOf(types.get(0)), codec);
+        ValueFilter where = new ValueFilter(search.where(), types, schemaOf(types.get(0)), codec);
         String after = search.after();
         return (after == null ? snapshot.find(search.pattern()) : snapshot.findAfter(search.pattern(), after))
-                .filter(node -> filter.test(node.message()));
+                .filter(node -> where.test(node.message()));
     }
 
     @Override
     public TextMatches search(TextSearch search, int limit) {
-        return new TextFinder(snapshot, search).part(limit);
+        return new TextFinder(reading(search.path()), search).part(limit);
     }
 
     @Override
     public void checkRules(Violations out) {
-        snapshot.checkRules(out);
+        WriteResults results = new WriteResults(filter, snapshot);
+        snapshot.checkRules(
+                !filter.hides()
+                        ? out
+                        : violation -> {
+                            if (results.isShown(violation)) {
+                                out.add(violation);
+                            }
+                        });
     }
 
     @Override
     public void referencesTo(String path, int limit, Consumer<Reference> out) {
-        try (Stream<Reference> references = snapshot.referencesTo(path)) {
+        try (Stream<Reference> references = reading(path).referencesTo(path)) {
             references.limit(limit).forEachOrdered(out);
         }
     }
 
     @Override
     public List<Reference> referencesFrom(String path) {
-        return !place(path).isContainer() && snapshot.exists(path) ? snapshot.referencesFrom(path) : List.of();
+        return !place(path).isContainer() && reading(path).exists(path) ? snapshot.referencesFrom(path) : List.of();
     }
 
     @Override
     public Map<String, String> referredContainers(String path) {
         Place place = place(path);
-        if (!schema().hasRules()) {
+        if (!reading(path).schema().hasRules()) {
             return Map.of();
         }
         if (!place.isContainer()) {
-            return snapshot.referredContainers(path);
+            return readable(snapshot.referredContainers(path));
         }
         // Any key will do. The containers below a new child have no path yet.
         ChildField field =
@@ -192,29 +215,39 @@ class SnapshotState implements TreeState {
         String child = place.path()
                 .with(field.key().format(SchemaPlace.keyOf(field, empty, 0, path)))
                 .toString();
-        Map<String, String> containers = new HashMap<>(snapshot.referredContainers(child));
+        Map<String, String> containers = readable(snapshot.referredContainers(child));
         containers.values().removeIf(container -> container.startsWith(child + "/"));
+        return containers;
+    }
+
+    private Map<String, String> readable(Map<String, String> all) {
+        Map<String, String> containers = new LinkedHashMap<>(all);
+        containers.values().removeIf(container -> filter.extent(snapshot, container) == Region.Extent.NONE);
         return containers;
     }
 
     @Override
     public Stream<Commit> log(LogQuery query) {
-        return snapshot.log(query);
+        return reading(Objects.requireNonNullElse(query.path(), "/")).log(query);
     }
 
     @Override
     public LogPage log(LogQuery query, int limit) {
-        return snapshot.log(query, limit);
+        return reading(Objects.requireNonNullElse(query.path(), "/")).log(query, limit);
     }
 
     @Override
     public List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent) {
-        return isFirstParent ? snapshot.firstParentBlame(path, field) : snapshot.blame(path, field);
+        return isFirstParent
+                ? reading(path).firstParentBlame(path, field)
+                : reading(path).blame(path, field);
     }
 
     @Override
     public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
-        SortedMap<String, Commit> blame = isFirstParent ? snapshot.firstParentBlame(path) : snapshot.blame(path);
+        SortedMap<String, Commit> blame = isFirstParent
+                ? reading(path).firstParentBlame(path)
+                : reading(path).blame(path);
         return hasCleared ? ClearedParts.addTo(blame, root, snapshot, path) : blame;
     }
 }

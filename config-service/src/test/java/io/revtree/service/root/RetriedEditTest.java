@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Region;
 import io.revtree.ShiftedElementException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
@@ -51,8 +52,8 @@ class RetriedEditTest {
                         () -> new Edit.Update(ADAPTER, new Patch.Assigned(List.of("config.endpoints[1]=mine"))))
                 .limit(times)
                 .toArray(Edit[]::new);
-        EditRun run =
-                new EditRun(Write.Edits.of(edits), root.head(), root::schemaOf, new JsonCodec(Network.getDescriptor()));
+        EditRun run = new EditRun(
+                Write.Edits.of(edits), root.head(), root::schemaOf, new JsonCodec(Network.getDescriptor()), Region.ALL);
         AtomicBoolean isFirstTry = new AtomicBoolean(true);
         var unused = root.prepare(transaction -> {
                     run.accept(transaction);

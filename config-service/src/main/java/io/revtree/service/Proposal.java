@@ -1,0 +1,45 @@
+package io.revtree.service;
+
+import io.revtree.CommitId;
+import io.revtree.status.Deadline;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to merge one branch into another after a review. Immutable.
+ *
+ * @param id its number; the first one is 1
+ * @param title the proposer's words; empty for a caller who may not read all of the change
+ * @param branch the branch that has the change
+ * @param into the branch that shall get it
+ * @param proposer who has opened it
+ * @param time when it was opened
+ * @param deadline the deadline with which it lands; null for none
+ * @param state whether it has ended
+ * @param endedBy who has landed or rejected it; null while it is open
+ * @param reason the words of whoever rejected it; null for none
+ * @param commit the commit that it has made; null unless it has landed
+ */
+public record Proposal(
+        long id,
+        String title,
+        String branch,
+        String into,
+        String proposer,
+        Instant time,
+        @Nullable Deadline deadline,
+        State state,
+        @Nullable String endedBy,
+        @Nullable String reason,
+        @Nullable CommitId commit) {
+
+    /** The steps in the life of a proposal. */
+    public enum State {
+        /** It can be approved, rejected and landed. */
+        OPEN,
+        /** Its merge was committed. */
+        LANDED,
+        /** It was withdrawn or turned down. */
+        REJECTED
+    }
+}

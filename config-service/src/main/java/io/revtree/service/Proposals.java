@@ -1,0 +1,55 @@
+package io.revtree.service;
+
+import io.revtree.ChangeId;
+import io.revtree.service.request.Passage;
+import io.revtree.status.Deadline;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The proposals of a tree, as one caller sees them. A write with {@link Passage#PROPOSAL} also opens one. They need format
+ * version 2. Thread-safe.
+ */
+public interface Proposals {
+
+    /**
+     * Opens a proposal.
+     *
+     * @param branch the branch that has the change
+     * @param into the branch that shall get it; null for {@link TreeService#branch()}
+     * @param deadline the deadline with which it lands; null for none
+     */
+    Proposal propose(String branch, @Nullable String into, String title, @Nullable Deadline deadline);
+
+    /**
+     * Returns the proposals, newest first.
+     *
+     * @param hasEnded whether those that have landed or were rejected come too, as far as they are kept
+     */
+    List<Proposal> list(boolean hasEnded);
+
+    /**
+     * Returns one proposal with its change.
+     *
+     * @param changesMax the number of changes to return; the others are only counted
+     */
+    Review review(long id, int changesMax);
+
+    /**
+     * Approves one change of a proposal.
+     *
+     * @param expect the id of the change that the caller has seen
+     * @throws io.revtree.UnexpectedChangeException if the proposal would make another change
+     */
+    Review approve(long id, ChangeId expect, int changesMax);
+
+    /** Ends a proposal without landing it. */
+    Proposal reject(long id, @Nullable String reason);
+
+    /**
+     * Makes the merge commit of a proposal, once. Landing again answers UNCHANGED. The outcome has the proposal.
+     *
+     * @param expect the id of the only change that may land; null for any that has its approvals
+     */
+    Outcome land(long id, @Nullable ChangeId expect, int changesMax);
+}

@@ -1,0 +1,84 @@
+package io.revtree.service.access;
+
+import io.revtree.ConfigException;
+import io.revtree.Region;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** One version of a policy, with the rights that were compiled from it so far. Thread-safe. */
+final class BoundPolicy {
+
+    /** The most entries of each cache, which begins again when it is full. */
+    private static final int CACHED_MAX = 10_000;
+
+    final AccessPolicy policy;
+
+    private final Patterns patterns;
+    private final Set<String> namedBranches;
+    private final List<Bound> protections;
+    private final Map<List<Grant>, Rights> byGrants = new ConcurrentHashMap<>();
+    private final Map<String, Last> byCaller = new ConcurrentHashMap<>();
+    private final Map<String, List<Permit.Protected>> byBranch = new ConcurrentHashMap<>();
+
+    private record Bound(Protection protection, Region region) {}
+
+    private record Last(List<Grant> grants, Rights rights) {}
+
+    BoundPolicy(AccessPolicy policy, Patterns patterns) {
+        this.policy = policy;
+        this.patterns = patterns;
+        this.protections = policy.protections().stream()
+                .map(each -> new Bound(each, compiled(() -> patterns.region(each.paths()))))
+                .toList();
+        this.namedBranches = new HashSet<>(policy.namedBranches());
+        protections.forEach(each -> namedBranches.add(each.protection.branch()));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing a thousand grants would cost more than a read
+    Rights rights(Identity caller) {
+        List<Grant> grants = policy.grants(caller);
+        Last last = byCaller.get(caller.name());
+        if (last == null || last.grants != grants) {
+            Rights rights = bounded(byGrants)
+                    .computeIfAbsent(List.copyOf(grants), own -> compiled(() -> new Rights(own, patterns)));
+            last = new Last(grants, rights);
+            bounded(byCaller).put(caller.name(), last);
+        }
+        return last.rights;
+    }
+
+    /** Returns the protections of a branch. */
+    List<Permit.Protected> protections(String branch) {
+        return bounded(byBranch)
+                .computeIfAbsent(
+                        branch,
+                        name -> protections.stream()
+                                .filter(each -> each.protection.holdsOn(name))
+                                .map(each -> new Permit.Protected(each.region, each.protection.approvals()))
+                                .toList());
+    }
+
+    boolean names(String branch) {
+        return namedBranches.contains(branch);
+    }
+
+    private static <K, V> Map<K, V> bounded(Map<K, V> cache) {
+        if (cache.size() >= CACHED_MAX) {
+            cache.clear();
+        }
+        return cache;
+    }
+
+    /** A wrong pattern is a fault of the application, not of the request. */
+    private static <T> T compiled(Supplier<T> compilation) {
+        try {
+            return compilation.get();
+        } catch (ConfigException e) {
+            throw new IllegalStateException("the access policy has a wrong pattern: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.revtree.service.access;
+
+import io.revtree.ConfigSnapshot;
+import io.revtree.Region;
+import io.revtree.service.access.Identity.Ceiling;
+import io.revtree.service.request.RequestException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rights of one caller at one moment: those of the policy, cut down to the caller's role. Immutable. */
+public final class Permit {
+
+    private final Access access;
+    private final @Nullable BoundPolicy policy;
+    private final Identity caller;
+    private final Audit audit;
+
+    /** Null if the role alone decides. */
+    private final @Nullable Rights rights;
+
+    /**
+     * Nodes that only a proposal changes.
+     *
+     * @param region the nodes
+     * @param approvals the number of approvers that a change of them needs
+     */
+    public record Protected(Region region, int approvals) {}
+
+    Permit(Access access, @Nullable BoundPolicy policy, Identity caller, Audit audit) {
+        this.access = access;
+        this.policy = policy;
+        this.caller = caller;
+        this.audit = audit;
+        this.rights = policy == null || isAdmin() ? null : policy.rights(caller);
+    }
+
+    public Identity caller() {
+        return caller;
+    }
+
+    public Audit audit() {
+        return audit;
+    }
+
+    /** Returns the permit of the same caller under the policy that is in force now. */
+    public Permit now() {
+        return policy == null ? this : access.permit(caller, audit);
+    }
+
+    /** Returns the permit that an earlier caller, such as an approver, has now; null if its login has been removed. */
+    public @Nullable Permit of(Identity earlier) {
+        Identity current = access.current(earlier);
+        return current == null ? null : new Permit(access, policy, current, Audit.NONE);
+    }
+
+    public boolean isAdmin() {
+        return caller.ceiling().compareTo(Ceiling.ANONYMOUS_ADMIN) >= 0;
+    }
+
+    /** Returns whether there is a policy. Its protections also bind admins. */
+    public boolean hasPolicy() {
+        return policy != null;
+    }
+
+    /** Returns whether rules decide for this caller, and not the role alone. */
+    public boolean isByRules() {
+        return rights != null;
+    }
+
+    public Region readable() {
+        return rights == null ? Region.ALL : rights.readable;
+    }
+
+    /** Returns whether the caller may read the whole tree. */
+    public boolean readsAll() {
+        return readable() == Region.ALL || readable().extent(access.root().head(), "/") == Region.Extent.ALL;
+    }
+
+    /** Returns the nodes that the caller may change on a branch; {@link Region#NONE} if it may not write there. */
+    public Region writable(String branch) {
+        return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.writable(branch);
+    }
+
+    /** Returns whether the caller may change anything on any branch. */
+    public boolean writesAnywhere() {
+        return caller.ceiling() != Ceiling.READ && (rights == null || rights.writesAnywhere);
+    }
+
+    /** Returns the nodes whose secrets the caller may read plain, where it may read them at all. */
+    public Region revealable() {
+        return rights != null ? rights.revealable : caller.ceiling() == Ceiling.ADMIN ? Region.ALL : Region.NONE;
+    }
+
+    public Region approvable() {
+        return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.approvable;
+    }
+
+    /** Returns the protections of a branch. */
+    public List<Protected> protections(String branch) {
+        return policy == null ? List.of() : policy.protections(branch);
+    }
+
+    /** Returns whether a rule or a protection names a branch without a wildcard. */
+    public boolean isNamed(String branch) {
+        return policy != null && policy.names(branch);
+    }
+
+    /**
+     * Returns the rights at one place. They follow from the policy and the schema, never from the content of the tree.
+     *
+     * @throws io.revtree.ConfigException if the schema has no such place
+     */
+    public Allowed allowed(String branch, String path) {
+        var root = access.root();
+        ConfigSnapshot state = root.findBranch(branch) == null
+                ? root.head()
+                : root.branch(branch).head();
+        Region.Extent protect = Region.Extent.NONE;
+        for (Protected each : protections(branch)) {
+            Region.Extent own = each.region.extent(state, path);
+            if (!own.hasPlace() && each.region.isChangedAt(state, path)) {
+                own = Region.Extent.ALL; // a container without keys changes as a whole
+            }
+            protect = own.compareTo(protect) > 0 ? own : protect;
+        }
+        return new Allowed(
+                readable().extent(state, path),
+                writable(branch).extent(state, path),
+                revealable().extent(state, path),
+                approvable().extent(state, path),
+                protect);
+    }
+
+    /** Refuses a caller to whom no rule grants anything to read. A valid login alone grants nothing. */
+    public void requireAnyRight() {
+        if (readable() == Region.NONE) {
+            throw RequestException.forbidden("no rule grants " + caller.name() + " anything; ask an admin for one");
+        }
+    }
+
+    /** Refuses a caller who is not an admin. */
+    public void requireAdmin(String action) {
+        if (!isAdmin()) {
+            throw RequestException.forbidden("only admins may " + action + ", and " + caller.name() + " is not one");
+        }
+    }
+
+    /** Returns the refusal of an action for which the caller has no rule. */
+    public RequestException refusal(String action) {
+        return RequestException.forbidden(caller.name() + " may not " + action + "; ask an admin for the right");
+    }
+}

@@ -1,0 +1,104 @@
+package io.revtree.service.filter;
+
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.Region;
+import io.revtree.Region.Extent;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.service.access.Permit;
+import java.util.List;
+
+/**
+ * The filter of everything that one caller reads. The service gets each state, difference and commit through it, and core then
+ * answers from a tree that lacks the hidden nodes. {@link WriteResults} does the same for the answers to writes. Thread-safe.
+ */
+public final class ReadFilter {
+
+    private final ConfigRoot root;
+    private final Permit permit;
+    private final Region readable;
+
+    public ReadFilter(ConfigRoot root, Permit permit) {
+        this.root = root;
+        this.permit = permit;
+        this.readable = permit.readable();
+    }
+
+    public Permit permit() {
+        return permit;
+    }
+
+    /** Returns whether anything can be hidden. */
+    public boolean hides() {
+        return readable != Region.ALL;
+    }
+
+    public ConfigSnapshot state(ConfigSnapshot whole) {
+        return whole.within(readable);
+    }
+
+    public ConfigDiff diff(ConfigDiff whole) {
+        return hides() ? whole.within(readable) : whole;
+    }
+
+    /** Returns a commit with only what the caller may know of it. */
+    public Commit commit(Commit whole) {
+        try {
+            return hides() ? state(root.at(whole.id().toString())).commit() : whole;
+        } catch (RevisionNotFoundException e) { // it was pruned, so its change is unknown
+            return whole.withPlaceOnly();
+        }
+    }
+
+    /** Returns the readable changes of a list. */
+    public List<ConfigChange> changes(ConfigSnapshot state, List<ConfigChange> all) {
+        return hides()
+                ? all.stream().filter(change -> mayRead(state, change.path())).toList()
+                : all;
+    }
+
+    /** Returns whether the caller may read the own fields of a node, or all of a container. */
+    public boolean mayRead(ConfigSnapshot state, String path) {
+        return extent(state, path).hasPlace();
+    }
+
+    /** Returns the readable share of a place. One that only another branch's schema has is hidden unless all above it is readable. */
+    public Extent extent(ConfigSnapshot state, String path) {
+        try {
+            return readable.extent(state, path);
+        } catch (ConfigException e) {
+            ConfigPath place = ConfigPath.parse(path);
+            return !place.isRoot() && extent(state, place.above().toString()) == Extent.ALL ? Extent.ALL : Extent.NONE;
+        }
+    }
+
+    /** Refuses a request that names a place at and below which nothing is readable, whether there is a node or not. */
+    public void require(ConfigSnapshot state, String path) {
+        if (hides() && readable.extent(state, path) == Extent.NONE) {
+            throw permit.refusal("read " + path);
+        }
+    }
+
+    /** Refuses a request that needs the own fields of a node, unless they are readable. */
+    public void requireFields(ConfigSnapshot state, String path) {
+        if (hides() && !readable.extent(state, path).hasPlace()) {
+            throw permit.refusal("read " + path);
+        }
+    }
+
+    /** Refuses a pattern as {@link #require} refuses the path before its first wildcard. */
+    public void requirePattern(ConfigSnapshot state, String pattern) {
+        if (hides()) {
+            state.checkPattern(pattern);
+            List<String> fixed = ConfigPath.parse(pattern).segments().stream()
+                    .takeWhile(segment -> !segment.startsWith("*"))
+                    .toList();
+            require(state, "/" + String.join("/", fixed));
+        }
+    }
+}
