@@ -90,6 +90,7 @@
     <version.micrometer>1.18.0</version.micrometer>
     <version.lettuce>7.8.0.RELEASE</version.lettuce>
     <version.netty>4.2.20.Final</version.netty>
+    <version.nimbus-jose>10.10</version.nimbus-jose>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.36.2</version.protobuf>
     <version.protovalidate>1.3.0</version.protovalidate>
@@ -247,6 +248,11 @@
         <groupId>io.revtree</groupId>
         <artifactId>config-server</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${version.nimbus-jose}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty</groupId>

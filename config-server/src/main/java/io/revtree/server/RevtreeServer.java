@@ -44,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -171,6 +172,7 @@ public final class RevtreeServer implements AutoCloseable {
         private final ConfigRoot root;
         private final List<Login> logins = new ArrayList<>();
         private @Nullable Supplier<AccessPolicy> policies;
+        private @Nullable Supplier<List<Issuer>> issuers;
         private @Nullable KvStore store;
         private @Nullable ServerMetrics metrics;
         private @Nullable Duration retention;
@@ -249,6 +251,34 @@ public final class RevtreeServer implements AutoCloseable {
          */
         public Builder access(Supplier<AccessPolicy> inForce) {
             policies = inForce;
+            return this;
+        }
+
+        /**
+         * Lets callers in that have a token of an OpenID Connect issuer. A token alone grants nothing, so the server also
+         * needs {@link #access(AccessPolicy) a policy}.
+         *
+         * @param trusted the issuer, which is added to those of earlier calls
+         * @return this builder
+         */
+        public Builder issuer(Issuer trusted) {
+            List<Issuer> one = List.of(trusted);
+            return issuers(() -> one);
+        }
+
+        /**
+         * Lets callers in that have a token of issuers that can change while the server runs, as those of an access file
+         * do. Logins end when their issuer is removed or changed.
+         *
+         * @param inForce returns the issuers for each request; they are added to those of earlier calls
+         * @return this builder
+         */
+        public Builder issuers(Supplier<List<Issuer>> inForce) {
+            Supplier<List<Issuer>> earlier = issuers;
+            issuers = earlier == null
+                    ? inForce
+                    : () -> Stream.concat(earlier.get().stream(), inForce.get().stream())
+                            .toList();
             return this;
         }
 
@@ -461,13 +491,18 @@ public final class RevtreeServer implements AutoCloseable {
          *
          * @return the server, which answers already
          * @throws IOException if the address or the files for TLS cannot be used
-         * @throws IllegalArgumentException if other machines could reach the server unprotected
+         * @throws IllegalArgumentException if other machines could reach the server unprotected, or if it has issuers
+         *     and no policy
          */
         public RevtreeServer start() throws IOException {
             boolean isOpenToOthers =
                     isBehindProxy || !InetAddress.getByName(address).isLoopbackAddress();
             if (isOpenToOthers) {
                 refuseUnprotected();
+            }
+            if (issuers != null && policies == null) {
+                throw new IllegalArgumentException(
+                        "the server has issuers and no policy, and a token alone grants nothing; call access too");
             }
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");
