@@ -748,6 +748,16 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
+     * Returns the {@link #reconcilers()} with only some of their targets, which alone are listed, counted and retried.
+     *
+     * @param targets the nodes that count
+     * @return the reconcilers
+     */
+    public Reconcilers reconcilers(Region targets) {
+        return parts.ledgers().within(targets.set());
+    }
+
+    /**
      * Returns the records of the folders that were exported from this tree or {@linkplain #prepareApply applied} to it.
      *
      * @return the means to list and forget them
@@ -773,7 +783,20 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the means to list, confirm and take back
      */
     public Confirmations confirmations(String caller) {
-        return parts.deadlines().of(CommitInfo.checkAuthor(caller));
+        return confirmations(caller, Region.ALL);
+    }
+
+    /**
+     * Returns the {@link #confirmations()} for a caller who sees a region. Commits of others that changed nothing in it do not exist
+     * for the caller, and texts that can tell of other nodes are left out.
+     *
+     * @param caller the name of the caller
+     * @param visible the nodes that the caller may read
+     * @return the means to list, confirm and take back
+     */
+    public Confirmations confirmations(String caller, Region visible) {
+        return parts.deadlines()
+                .of(CommitInfo.checkAuthor(caller), visible.simplified(head()).commits());
     }
 
     /**

@@ -112,7 +112,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the limited state
      */
     public ConfigSnapshot within(Region region) {
-        Region simplest = region.extent(this, "/") == Region.Extent.ALL ? Region.ALL : region;
+        Region simplest = region.simplified(this);
         return simplest == visible ? this : new ConfigSnapshot(repository, index, commit, tree, revealing, simplest);
     }
 

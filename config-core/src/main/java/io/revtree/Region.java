@@ -106,6 +106,11 @@ public final class Region {
         return root(state).includes(other.root(state));
     }
 
+    /** Returns {@link #ALL} if this has all nodes of a schema, so that nothing needs to be filtered. */
+    Region simplified(ConfigSnapshot state) {
+        return extent(state, "/") == Extent.ALL ? ALL : this;
+    }
+
     private SetState root(ConfigSnapshot state) {
         return set().root(state.whole());
     }

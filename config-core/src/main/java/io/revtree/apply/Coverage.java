@@ -14,6 +14,7 @@ import io.revtree.wire.Canonical;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +128,21 @@ public final class Coverage {
             }
         }
         return new Coverage(routes, root);
+    }
+
+    /** Returns the patterns with the names that their fields have in this schema, which those of a record may lack. */
+    Stream<String> inPresentNames() {
+        return routes.stream().map(route -> {
+            StringBuilder text = new StringBuilder();
+            for (Step step : route.steps) {
+                text.append('/').append(step.field.name());
+                if (step.field.isContainer()) {
+                    text.append('/')
+                            .append(step.key == null ? "*" : step.field.key().format(step.key));
+                }
+            }
+            return text.isEmpty() ? "/" : text.toString();
+        });
     }
 
     /** Returns the patterns as a record has them. */

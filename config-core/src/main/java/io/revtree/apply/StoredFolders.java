@@ -16,6 +16,7 @@ import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.repository.Repository;
+import io.revtree.schema.NodeType;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.StoreException;
 import io.revtree.thread.Retries;
@@ -56,6 +57,22 @@ public final class StoredFolders implements Folders {
                 .toList();
         CommitObject export = records.export();
         return new FolderStatus(name, bases, export == null ? null : export.commit());
+    }
+
+    @Override
+    public List<String> patterns(String name, CommitId commit) {
+        Folder.checkName(name);
+        if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
+            return List.of();
+        }
+        NodeType root =
+                repository.tree(repository.find(commit.toString())).context().rootType();
+        return new FolderRecords(repository, name)
+                .read().getApplicationsList().stream()
+                        .flatMap(each ->
+                                Coverage.of(root, each.getPatternsList()).inPresentNames())
+                        .distinct()
+                        .toList();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.revtree.deadline;
 import io.revtree.Registration;
 import io.revtree.commit.Branches;
 import io.revtree.ledger.Ledgers;
+import io.revtree.log.VisibleCommits;
 import io.revtree.repository.Repository;
 import io.revtree.status.Confirmations;
 import org.slf4j.Logger;
@@ -38,8 +39,8 @@ public final class Deadlines {
     }
 
     /** Returns the requests of one caller. */
-    public Confirmations of(String caller) {
-        return new Requests(repository, records, countdowns, settler, keeper, caller);
+    public Confirmations of(String caller, VisibleCommits visible) {
+        return new Requests(repository, records, countdowns, settler, keeper, caller, visible);
     }
 
     /** Keeps all deadlines of the tree until the registration is closed. */

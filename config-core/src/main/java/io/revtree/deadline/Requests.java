@@ -1,5 +1,6 @@
 package io.revtree.deadline;
 
+import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.DeadlineException;
@@ -7,12 +8,14 @@ import io.revtree.FaultKind;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.deadline.DeadlineProtos.Entry.State;
 import io.revtree.history.CommitObject;
+import io.revtree.log.VisibleCommits;
 import io.revtree.refs.RefName;
 import io.revtree.repository.Repository;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.store.StoreException;
+import io.revtree.tree.NodeSet;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ final class Requests implements Confirmations {
     private final Settler settler;
     private final Keeper keeper;
     private final String caller;
+    private final VisibleCommits visible;
 
     Requests(
             Repository repository,
@@ -46,7 +50,9 @@ final class Requests implements Confirmations {
             Countdowns countdowns,
             Settler settler,
             Keeper keeper,
-            String caller) {
+            String caller,
+            VisibleCommits visible) {
+        this.visible = visible;
         this.repository = repository;
         this.records = records;
         this.countdowns = countdowns;
@@ -60,7 +66,7 @@ final class Requests implements Confirmations {
         repository.checkOpen();
         return !records.holdsAny()
                 ? List.of()
-                : round().landed().stream()
+                : visible(round().landed()).stream()
                         .map(this::status)
                         .sorted(Comparator.comparing(DeadlineStatus::deadline))
                         .toList();
@@ -170,8 +176,9 @@ final class Requests implements Confirmations {
 
     private Entry find(@Nullable String revision) {
         Round round = round();
+        List<Entry> landed = visible(round.landed());
         if (revision == null) {
-            List<Entry> mine = round.landed().stream()
+            List<Entry> mine = landed.stream()
                     .filter(entry -> entry.getAuthor().equals(caller))
                     .toList();
             if (mine.size() == 1) {
@@ -180,7 +187,7 @@ final class Requests implements Confirmations {
             throw mine.isEmpty()
                     ? new DeadlineException(
                             FaultKind.NOT_FOUND,
-                            "no commit of " + caller + " waits for a confirmation" + others(round.landed()))
+                            "no commit of " + caller + " waits for a confirmation" + others(landed))
                     : new DeadlineException(
                             FaultKind.INVALID,
                             mine.size() + " commits of " + caller + " wait for a confirmation" + others(mine));
@@ -188,7 +195,7 @@ final class Requests implements Confirmations {
 
         // The commit of a record that has ended may be pruned, so its id is not looked up.
         List<Entry> known = Stream.concat(
-                        round.landed().stream(), round.all().stream().filter(DeadlineRecords::hasEnded))
+                        landed.stream(), visible(round.all()).stream().filter(DeadlineRecords::hasEnded))
                 .toList();
         List<Entry> found =
                 ID.matcher(revision).matches() ? withId(known, revision.toLowerCase(Locale.ROOT)) : List.of();
@@ -199,8 +206,31 @@ final class Requests implements Confirmations {
         return withId(known, id).stream()
                 .findFirst()
                 .orElseThrow(() -> new DeadlineException(
-                        FaultKind.NOT_FOUND,
-                        "commit " + id + " does not wait for a confirmation" + others(round.landed())));
+                        FaultKind.NOT_FOUND, "commit " + id + " does not wait for a confirmation" + others(landed)));
+    }
+
+    /** Returns the records whose commits are the caller's own, or have changed something that it sees. */
+    private List<Entry> visible(List<Entry> entries) {
+        return visible.visible() == NodeSet.ALL
+                ? entries
+                : entries.stream()
+                        .filter(entry -> entry.getAuthor().equals(caller) || shown(entry) != null)
+                        .toList();
+    }
+
+    /** Returns the commit of a record as the caller sees it; null if it is gone, or if its whole change is hidden. */
+    private @Nullable Commit shown(Entry entry) {
+        CommitObject commit = repository.commits().find(DeadlineRecords.id(entry.getCommit()));
+        Commit shown = commit == null ? null : visible.of(repository, commit);
+        return shown == null || shown.equals(shown.withPlaceOnly()) ? null : shown;
+    }
+
+    private String subject(Entry entry) {
+        if (visible.visible() == NodeSet.ALL || entry.getAuthor().equals(caller)) {
+            return entry.getSubject();
+        }
+        Commit shown = shown(entry);
+        return shown == null || shown.message().isEmpty() ? "" : entry.getSubject();
     }
 
     private static List<Entry> withId(List<Entry> entries, String digits) {
@@ -209,13 +239,13 @@ final class Requests implements Confirmations {
                 .toList();
     }
 
-    private static String others(List<Entry> waiting) {
+    private String others(List<Entry> waiting) {
         return waiting.isEmpty()
                 ? ""
                 : waiting.stream()
                         .limit(LISTED_MAX)
                         .map(entry -> id(entry).toString().substring(0, 12) + " (" + entry.getAuthor() + ": "
-                                + DeadlineRecords.line(entry.getSubject(), 50) + ")")
+                                + DeadlineRecords.line(subject(entry), 50) + ")")
                         .collect(Collectors.joining(
                                 ", ", "; name one of ", waiting.size() > LISTED_MAX ? " and others" : ""));
     }
@@ -229,7 +259,7 @@ final class Requests implements Confirmations {
     }
 
     /** Returns the exception that tells the loser of a race what has happened. */
-    private static DeadlineException lost(Entry entry, String wanted) {
+    private DeadlineException lost(Entry entry, String wanted) {
         String happened = switch (entry.getState()) {
             case TAKEN_BACK ->
                 "it was taken back by commit " + DeadlineRecords.id(entry.getResult()) + " (" + reason(entry)
@@ -250,17 +280,22 @@ final class Requests implements Confirmations {
                 id(entry),
                 entry.getBranch(),
                 entry.getAuthor(),
-                entry.getSubject(),
+                subject(entry),
                 DeadlineStatus.State.valueOf(entry.getState().name()),
                 CommitObject.instant(entry.getTime() + entry.getWithin()),
                 Duration.of(entry.getState() == State.WAITING ? countdowns.leftMicros(entry) : 0, ChronoUnit.MICROS),
                 orNull(entry.getReconciler()),
                 orNull(reason(entry)),
                 entry.getResult().isEmpty() ? null : new CommitId(DeadlineRecords.id(entry.getResult())),
-                orNull(entry.getProblem()));
+                visible.visible() == NodeSet.ALL || entry.getProblem().isEmpty()
+                        ? orNull(entry.getProblem())
+                        : "the decision cannot be carried out; an admin sees why");
     }
 
-    private static String reason(Entry entry) {
+    private String reason(Entry entry) {
+        if (visible.visible() != NodeSet.ALL) {
+            return entry.getReason(); // the target and its error can be hidden
+        }
         return entry.getReason()
                 + (entry.getFailedTarget().isEmpty() ? "" : " at " + entry.getFailedTarget())
                 + (entry.getError().isEmpty() ? "" : ": " + entry.getError());

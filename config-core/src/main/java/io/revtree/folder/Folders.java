@@ -14,6 +14,15 @@ public interface Folders {
     List<FolderStatus> list();
 
     /**
+     * Returns the patterns that the recorded bases of a folder cover, on all branches.
+     *
+     * @param name the name of the folder
+     * @param commit the commit by whose schema the patterns are spelled
+     * @return the patterns; none for a folder that was never applied
+     */
+    List<String> patterns(String name, CommitId commit);
+
+    /**
      * Keeps the commit of an export from prunes, until the folder is applied or exported again.
      *
      * @param name the name of the folder

@@ -17,16 +17,23 @@ import io.revtree.status.TargetStatus.State;
 import io.revtree.status.Unsent;
 import io.revtree.store.BlobId;
 import io.revtree.tree.DetachedNode;
+import io.revtree.tree.NodeSet;
+import io.revtree.tree.SetState;
+import io.revtree.tree.Tree;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The answers for operators from the records of one reconciler, after they were compared with a head in memory. Thread-safe. */
 final class LedgerReport {
+
+    /** The most reports that are kept for callers who see a part of the tree. */
+    private static final int PARTS_MAX = 100;
 
     private final String name;
     private final Records records;
@@ -34,6 +41,8 @@ final class LedgerReport {
     private final @Nullable String problem;
     private final Map<BlobId, Progress> progress = new ConcurrentHashMap<>();
 
+    private final VisibleTargets visible;
+    private final Map<SetState, LedgerReport> parts = new ConcurrentHashMap<>();
     private volatile @Nullable Totals totals;
 
     /** The sums over all pending targets. The lists have the first commit that each due or failing target needs. */
@@ -41,10 +50,43 @@ final class LedgerReport {
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. */
     LedgerReport(String name, Records records, @Nullable CommitState head, @Nullable String problem) {
+        this(name, records, head, problem, VisibleTargets.ALL);
+    }
+
+    private LedgerReport(
+            String name,
+            Records records,
+            @Nullable CommitState head,
+            @Nullable String problem,
+            VisibleTargets visible) {
+        this.visible = visible;
         this.name = name;
         this.records = records;
         this.head = head;
         this.problem = problem;
+    }
+
+    /**
+     * Returns the report for a caller who sees some nodes.
+     *
+     * @param fallback returns the tree by whose schema paths are read if the reconciler has no head
+     */
+    LedgerReport within(NodeSet nodes, Supplier<Tree> fallback) {
+        SetState root = nodes == NodeSet.ALL ? null : nodes.root(head == null ? fallback.get() : head.tree());
+        if (root == null || root.isAll()) {
+            return this;
+        }
+        if (parts.size() >= PARTS_MAX) {
+            parts.clear();
+        }
+        return parts.computeIfAbsent(
+                root,
+                unused -> new LedgerReport(
+                        name,
+                        records,
+                        head,
+                        problem == null ? null : "it cannot work; an admin sees why",
+                        new VisibleTargets(root)));
     }
 
     ReconcilerStatus status(@Nullable String instance, @Nullable Instant lastSeen) {
@@ -59,7 +101,7 @@ final class LedgerReport {
                 sums.failing.size(),
                 sums.drifted,
                 sums.due.isEmpty() ? null : CommitObject.instant(sums.oldest),
-                whyPaused(name, records),
+                visible.isAll() ? whyPaused(name, records) : whyPausedWithoutCounts(),
                 instance,
                 lastSeen,
                 problem);
@@ -87,14 +129,28 @@ final class LedgerReport {
         };
     }
 
+    private @Nullable String whyPausedWithoutCounts() {
+        Header.Builder header = records.header();
+        return switch (header.getPause()) {
+            case NONE -> null;
+            case OPERATOR -> "paused by " + header.getPausedBy() + "; an admin can resume it";
+            default -> "paused by a brake; an admin can resume it";
+        };
+    }
+
     private Totals totals() {
         Totals known = totals;
         if (known == null) {
-            List<Pending> all = records.pending().toList();
+            List<Pending> all = records.pending()
+                    .filter(row -> visible.has(Records.path(row)))
+                    .toList();
             List<Pending> due = all.stream().filter(row -> !row.getDrifted()).toList();
             long withoutResult = all.stream().filter(row -> !row.getHasResult()).count();
             known = new Totals(
-                    records.resultCount() + withoutResult,
+                    visible.isAll()
+                            ? records.resultCount() + withoutResult
+                            : visible.targetsAt(records, "/", "", false, Long.MAX_VALUE)
+                                    .size(),
                     all.size() - due.size(),
                     due.stream().mapToLong(Pending::getSinceTime).min().orElse(0),
                     due.stream().map(Pending::getSince).toList(),
@@ -160,7 +216,7 @@ final class LedgerReport {
 
     List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
         String after = Objects.requireNonNullElse(query.after(), "");
-        return records.targetsAt(spelled(query.below()), after, query.isPendingOnly(), query.limit()).stream()
+        return visible.targetsAt(records, spelled(query.below()), after, query.isPendingOnly(), query.limit()).stream()
                 .map(path -> Objects.requireNonNull(recorded(path, hasInstance)))
                 .toList();
     }
@@ -173,7 +229,7 @@ final class LedgerReport {
     private @Nullable TargetStatus recorded(String path, boolean hasInstance) {
         Result result = records.result(path);
         Pending pending = records.pending(path);
-        if (result == null && pending == null) {
+        if ((result == null && pending == null) || !visible.has(path)) {
             return null;
         }
         var applied = result != null && result.hasApplied() ? result.getApplied() : null;
@@ -189,7 +245,11 @@ final class LedgerReport {
                 applied == null ? null : CommitObject.instant(applied.getTime()),
                 pending == null ? null : CommitObject.instant(row.getSinceTime()),
                 row.getAttempts(),
-                row.getError().isEmpty() ? null : row.getError(),
+                row.getError().isEmpty()
+                        ? null
+                        : visible.hasWhole(path)
+                                ? row.getError()
+                                : "the error is for those who may read all of the target",
                 state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null);
     }
 
@@ -211,6 +271,9 @@ final class LedgerReport {
     Unsent unsent(String given) {
         CommitState state = head();
         String path = spelled(given);
+        if (!visible.has(path)) {
+            throw notATarget(name, records, path);
+        }
         Result last = records.result(path);
         if (records.pending(path) == null) {
             if (last == null) {
@@ -225,12 +288,15 @@ final class LedgerReport {
                                 state.tree(),
                                 at,
                                 result.hasApplied() ? result.getApplied().getState() : null)
-                        .changes(),
+                        .changes().stream()
+                                .filter(change -> visible.has(change.path()))
+                                .toList(),
                 Records.appliedReads(result).stream()
                         .filter(read -> !state.isSame(read))
                         .map(read -> new Read(read.getRead()).path())
                         .filter(read -> !read.startsWith(at))
                         .map(ConfigPath::toString)
+                        .filter(visible::hasWhole)
                         .distinct()
                         .toList());
     }

@@ -23,6 +23,7 @@ import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
+import io.revtree.tree.NodeSet;
 import io.revtree.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +48,43 @@ public final class Ledgers implements Reconcilers {
     private final Repository repository;
     private final Branches branches;
     private final Ledger.Views views;
-    private final Map<String, LedgerReader> readers = new ConcurrentHashMap<>();
+    private final Map<String, LedgerReader> readers;
+
+    /** The nodes that exist as targets for the caller. */
+    private final NodeSet visible;
 
     public Ledgers(Repository repository, Branches branches, Ledger.Views views) {
+        this(repository, branches, views, new ConcurrentHashMap<>(), NodeSet.ALL);
+    }
+
+    private Ledgers(
+            Repository repository,
+            Branches branches,
+            Ledger.Views views,
+            Map<String, LedgerReader> readers,
+            NodeSet visible) {
+        this.readers = readers;
+        this.visible = visible;
         this.repository = repository;
         this.branches = branches;
         this.views = views;
+    }
+
+    /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
+    public Reconcilers within(NodeSet nodes) {
+        return new Ledgers(repository, branches, views, readers, nodes);
+    }
+
+    private LedgerReport shown(LedgerReport report) {
+        return report.within(
+                visible,
+                () -> branches.open(repository.settings().branch()).head().tree());
+    }
+
+    private VisibleTargets targets(LedgerEdit edit) {
+        return visible == NodeSet.ALL
+                ? VisibleTargets.ALL
+                : new VisibleTargets(visible.root(edit.head().tree()));
     }
 
     /** Checks the description of a reconciler, and creates its records unless they exist. */
@@ -139,7 +171,8 @@ public final class Ledgers implements Reconcilers {
             } catch (ReconcilerException e) {
                 // It is being registered or forgotten.
             } catch (CorruptObjectException e) {
-                String problem = "its records or its targets are damaged; run revtree verify: " + e.getMessage();
+                String problem = "its records or its targets are damaged; run revtree verify"
+                        + (visible == NodeSet.ALL ? ": " + e.getMessage() : "");
                 all.add(new ReconcilerStatus(name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem));
             }
         }
@@ -148,24 +181,24 @@ public final class Ledgers implements Reconcilers {
 
     @Override
     public ReconcilerStatus status(String name) {
-        return reader(name).ask((report, holder) -> report.status(holder.instance(), holder.lastSeen()));
+        return reader(name).ask((report, holder) -> shown(report).status(holder.instance(), holder.lastSeen()));
     }
 
     @Override
     public List<TargetStatus> targets(String name, TargetQuery query) {
-        return reader(name).ask((report, holder) -> report.targets(query, holder.instance() != null));
+        return reader(name).ask((report, holder) -> shown(report).targets(query, holder.instance() != null));
     }
 
     @Override
     public @Nullable TargetStatus target(String name, String path) {
         return reader(name)
-                .ask((report, holder) -> Optional.ofNullable(report.target(path, holder.instance() != null)))
+                .ask((report, holder) -> Optional.ofNullable(shown(report).target(path, holder.instance() != null)))
                 .orElse(null);
     }
 
     @Override
     public Unsent unsent(String name, String path) {
-        return reader(name).ask((report, holder) -> report.unsent(path));
+        return reader(name).ask((report, holder) -> shown(report).unsent(path));
     }
 
     @Override
@@ -173,7 +206,7 @@ public final class Ledgers implements Reconcilers {
         LedgerReader reader = reader(name);
         // They are resolved first, so that the head of the report is not older.
         List<CommitObject> commits = revisions.stream().map(repository::find).toList();
-        return reader.ask((report, holder) -> report.arrivals(repository, commits));
+        return reader.ask((report, holder) -> shown(report).arrivals(repository, commits));
     }
 
     @Override
@@ -181,7 +214,7 @@ public final class Ledgers implements Reconcilers {
         AtomicLong count = new AtomicLong();
         Agenda unused = toEdit(name).edit(false, edit -> {
             String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
-            List<String> targets = edit.records().targetsAt(place, "", false, Long.MAX_VALUE);
+            List<String> targets = targets(edit).targetsAt(edit.records(), place, "", false, Long.MAX_VALUE);
             if (targets.isEmpty()) {
                 throw LedgerReport.notATarget(name, edit.records(), place);
             }
@@ -195,9 +228,10 @@ public final class Ledgers implements Reconcilers {
     public long retryAll(String name) {
         AtomicLong count = new AtomicLong();
         Agenda unused = toEdit(name).edit(false, edit -> {
+            VisibleTargets own = targets(edit);
             List<Pending> failed = edit.records()
                     .pending()
-                    .filter(row -> !row.getError().isEmpty())
+                    .filter(row -> !row.getError().isEmpty() && own.has(Records.path(row)))
                     .toList();
             failed.stream().map(Records::path).forEach(edit::makeDue);
             count.set(failed.size());

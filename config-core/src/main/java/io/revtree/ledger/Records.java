@@ -131,7 +131,7 @@ final class Records {
     }
 
     /** Compares paths in the order of their records. */
-    private static int compare(String one, String other) {
+    static int compare(String one, String other) {
         return Table.key(key(one)).compareTo(Table.key(key(other)));
     }
 

@@ -26,6 +26,7 @@ import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
+import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.NamedPlaces;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteGuard;
@@ -75,6 +76,11 @@ final class BranchHead extends SnapshotState implements TreeHead {
         }
         // A plan is for everybody who may read its folder, as the pipeline of a pull request is.
         CommitOptions rights = options.isDryRun() ? CommitOptions.standard() : guard(options);
+        FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
+        folders.checkPlan(folder);
+        if (!options.isDryRun()) {
+            folders.checkApply(folder, branch());
+        }
         ConfigBranch target = target(rights, filter.permit().revealable() == Region.ALL, options);
         return results.of(() -> {
             PreparedApply apply = new Deciding(root, target, options.choices(), results)

@@ -26,6 +26,9 @@ import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
+import io.revtree.service.filter.FolderRights;
+import io.revtree.service.filter.PermittedConfirmations;
+import io.revtree.service.filter.PermittedReconcilers;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.RefRights;
 import io.revtree.service.request.DiffRequest;
@@ -245,11 +248,14 @@ public final class RootService implements TreeService {
 
     @Override
     public Reconcilers reconcilers() {
-        return root.reconcilers();
+        return permit.isByRules() ? new PermittedReconcilers(root, filter) : root.reconcilers();
     }
 
     @Override
     public Confirmations confirmations() {
+        if (permit.isByRules()) {
+            return new PermittedConfirmations(root, permit);
+        }
         String caller = permit.caller().name();
         return caller.isEmpty() ? root.confirmations() : root.confirmations(caller);
     }
@@ -261,6 +267,9 @@ public final class RootService implements TreeService {
 
     @Override
     public boolean keepExport(String folder, String revision) {
+        if (permit.isByRules()) {
+            new FolderRights(root, permit, root.head()).checkBase(folder, root.name());
+        }
         return root.folders().keepExport(folder, root.at(revision).commit().id());
     }
 
