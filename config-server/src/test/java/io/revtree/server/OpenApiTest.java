@@ -201,7 +201,7 @@ class OpenApiTest {
                 .filter(route -> !NOT_DESCRIBED.contains(route))
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(operations().map(operation -> operation.path.replaceAll("/\\{(?!name}).*", "")))
+        assertThat(operations().map(operation -> operation.path.replaceAll("/\\{(?!name}|id}).*", "")))
                 .hasSameElementsAs(routes);
     }
 
@@ -245,10 +245,12 @@ class OpenApiTest {
         assertThat(operations()
                         .filter(operation ->
                                 operation.description.toString().matches(".*responses/(Outcome|Created).*")))
+                // A proposal has its deadline from the start.
+                .filteredOn(operation -> !operation.path.endsWith("/land"))
                 .isNotEmpty()
                 .allSatisfy(operation -> assertThat(operation.parameters("query"))
                         .map(parameter -> parameter.get("name").getAsString())
-                        .contains("confirm_within", "confirm_when_applied"));
+                        .contains("confirm_within", "confirm_when_applied", "propose", "override"));
     }
 
     @Test

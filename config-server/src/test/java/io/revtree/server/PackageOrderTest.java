@@ -24,6 +24,7 @@ class PackageOrderTest {
             SERVER + ".watch",
             SERVER + ".http",
             SERVER + ".schema",
+            SERVER + ".proposal",
             SERVER + ".resource",
             SERVER + ".page",
             SERVER + ".message",

@@ -7,6 +7,7 @@ import static io.revtree.server.Role.WRITE;
 import io.revtree.FaultKind;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Route;
+import io.revtree.server.proposal.ProposalsResource;
 import io.revtree.server.schema.SchemaResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,12 @@ public final class Routes {
                 new Route("POST", "/v1/confirm", WRITE, DeadlinesResource::confirm),
                 new Route("POST", "/v1/extend", WRITE, DeadlinesResource::extend),
                 new Route("POST", "/v1/rollback", WRITE, DeadlinesResource::rollback),
+                new Route("GET", "/v1/proposals", READ, ProposalsResource::list),
+                new Route("POST", "/v1/proposals", WRITE, ProposalsResource::propose),
+                new Route("GET", "/v1/proposals/{id}", READ, ProposalsResource::review),
+                new Route("POST", "/v1/proposals/{id}/approve", WRITE, ProposalsResource::approve),
+                new Route("POST", "/v1/proposals/{id}/reject", WRITE, ProposalsResource::reject),
+                new Route("POST", "/v1/proposals/{id}/land", WRITE, ProposalsResource::land),
                 new Route("GET", "/v1/tags/*", READ, RefsResource.TAGS::get),
                 new Route("PUT", "/v1/tags/*", WRITE, RefsResource.TAGS::set),
                 new Route("DELETE", "/v1/tags/*", WRITE, RefsResource.TAGS::delete),

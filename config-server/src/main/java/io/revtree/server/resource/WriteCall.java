@@ -12,6 +12,7 @@ import io.revtree.server.http.Reply;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.Choices;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.util.List;
@@ -91,7 +92,10 @@ final class WriteCall {
             Outcome outcome = head.write(write, options);
             Reply reply = Reply.object(out -> call.json().outcomeMembers(out, outcome));
             Commit commit = outcome.commit();
-            return commit == null ? reply : committed.apply(outcome, reply.showing(commit));
+            // A proposal has created nothing on the branch yet.
+            return commit == null || outcome.proposal() != null
+                    ? reply
+                    : committed.apply(outcome, reply.showing(commit));
         });
     }
 
@@ -108,8 +112,8 @@ final class WriteCall {
                 parameters.text("result"),
                 parameters.flag("ignore_rules"),
                 parameters.flag("keep_violations"),
-                WriteOptions.deadlineOf(
-                        parameters.duration("confirm_within"), parameters.text("confirm_when_applied")));
+                WriteOptions.deadlineOf(parameters.duration("confirm_within"), parameters.text("confirm_when_applied")),
+                Passage.of(parameters.flag("override"), parameters.flag("propose")));
         call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();

@@ -13,6 +13,7 @@ import io.revtree.Violation;
 import io.revtree.json.FieldValues;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.TreeService;
 import io.revtree.status.DeadlineStatus;
@@ -131,6 +132,10 @@ public final class TreeJson {
         DeadlineStatus deadline = outcome.deadline();
         if (deadline != null) {
             DeadlineJson.status(out.name("deadline"), deadline);
+        }
+        Proposal proposal = outcome.proposal();
+        if (proposal != null) {
+            ProposalJson.proposal(out.name("proposal"), proposal);
         }
     }
 

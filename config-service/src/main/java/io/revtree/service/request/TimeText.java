@@ -55,4 +55,15 @@ public final class TimeText {
         boolean hasSeconds = text.matches(".*T\\d\\d:\\d\\d:.*");
         return hasSeconds ? Instant.parse(text) : OffsetDateTime.parse(text).toInstant();
     }
+
+    /**
+     * Returns a duration as {@link #duration} parses it, in the largest unit up to hours that keeps it whole.
+     *
+     * @param time the duration; parts of a second are dropped
+     * @return a text such as {@code 90m}
+     */
+    public static String of(Duration time) {
+        long seconds = time.toSeconds();
+        return seconds % 3600 == 0 ? seconds / 3600 + "h" : seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s";
+    }
 }

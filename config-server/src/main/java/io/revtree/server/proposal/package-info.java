@@ -1,0 +1,5 @@
+/** The routes of proposals. They translate to {@link io.revtree.service.Proposals}, which has the logic and judges the caller. */
+@NullMarked
+package io.revtree.server.proposal;
+
+import org.jspecify.annotations.NullMarked;
