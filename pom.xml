@@ -250,6 +250,12 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>config-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${version.nimbus-jose}</version>
