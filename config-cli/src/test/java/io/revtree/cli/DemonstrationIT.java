@@ -95,9 +95,9 @@ class DemonstrationIT {
                     .contains("Ben", "write");
             assertEndsOnSignal(process);
             assertThat(Files.readAllLines(folder.resolve("err-page")))
-                    .singleElement()
-                    .asString()
-                    .contains("io.revtree.server.reveals");
+                    .allMatch(line -> line.contains("io.revtree.server.audit"))
+                    .filteredOn(line -> line.contains("\"event\":\"reveal\""))
+                    .hasSize(1);
             assertThat(empty).isEmptyDirectory();
         } finally {
             process.destroyForcibly();

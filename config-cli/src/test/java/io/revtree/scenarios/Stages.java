@@ -69,7 +69,7 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
         System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server.requests", "warn");
-        System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server.reveals", "warn");
+        System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server.audit", "warn");
         folder = Files.createTempDirectory("scenarios");
         sample = Stage.sample(folder);
     }

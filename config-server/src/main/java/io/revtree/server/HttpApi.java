@@ -9,8 +9,7 @@ import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.Route;
 import io.revtree.server.http.SiteGuard;
-import io.revtree.server.login.Caller;
-import io.revtree.server.login.Logins;
+import io.revtree.server.login.Admissions;
 import io.revtree.server.page.PageResource;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
@@ -20,11 +19,9 @@ import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.ReplyRoom;
-import io.revtree.service.TreeService;
 import java.io.IOException;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -41,9 +38,8 @@ final class HttpApi extends Handler.Abstract {
     private static final Set<String> READS = Set.of("GET", "HEAD");
 
     private final SiteGuard site;
-    private final Logins logins;
+    private final Admissions admissions;
     private final Limits limits;
-    private final Function<Caller, TreeService> trees;
     private final Routes routes;
     private final LoginResource login;
     private final Readiness readiness;
@@ -52,17 +48,15 @@ final class HttpApi extends Handler.Abstract {
 
     HttpApi(
             SiteGuard site,
-            Logins logins,
+            Admissions admissions,
             Limits limits,
-            Function<Caller, TreeService> trees,
             Routes routes,
             LoginResource login,
             Readiness readiness,
             HttpResponses responses) {
         this.site = site;
-        this.logins = logins;
+        this.admissions = admissions;
         this.limits = limits;
-        this.trees = trees;
         this.routes = routes;
         this.login = login;
         this.readiness = readiness;
@@ -96,8 +90,7 @@ final class HttpApi extends Handler.Abstract {
             if (open != null) {
                 responses.send(open, request, response, callback);
             } else {
-                Caller caller = logins.caller(request);
-                admit(new Call(request, caller, trees.apply(caller), limits.body(), memory), response, callback);
+                admit(new Call(request, admissions.of(request), limits.body(), memory), response, callback);
             }
         } catch (RuntimeException | IOException e) {
             responses.fail(e, request, response, callback);
@@ -129,6 +122,9 @@ final class HttpApi extends Handler.Abstract {
     private void admit(Call call, Response response, Callback callback) {
         Route route = routes.find(call.method(), call.path());
         call.caller().require(route.role());
+        if (!Routes.WITHOUT_RIGHTS.contains(route.path())) {
+            call.permit().requireAnyRight();
+        }
         if (route.role() != Role.READ) {
             ReplyRoom.neverRefuse(call.request());
         }

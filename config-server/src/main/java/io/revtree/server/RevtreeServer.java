@@ -6,6 +6,8 @@ import io.revtree.ScheduledPruning;
 import io.revtree.server.grpc.GrpcHandler;
 import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.SiteGuard;
+import io.revtree.server.login.Admissions;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.Caller;
 import io.revtree.server.login.CertificateLogin;
 import io.revtree.server.login.Login;
@@ -23,7 +25,6 @@ import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
 import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
-import io.revtree.service.TreeService;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.root.RootService;
@@ -42,7 +43,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.UriCompliance;
@@ -76,14 +76,21 @@ public final class RevtreeServer implements AutoCloseable {
     private final Server jetty;
     private final List<AutoCloseable> streams;
     private final Sessions sessions;
+    private final KnownCallers known;
     private final URI uri;
     private final boolean isOpenToOthers;
 
     private RevtreeServer(
-            Server jetty, List<AutoCloseable> streams, Sessions sessions, URI uri, boolean isOpenToOthers) {
+            Server jetty,
+            List<AutoCloseable> streams,
+            Sessions sessions,
+            KnownCallers known,
+            URI uri,
+            boolean isOpenToOthers) {
         this.jetty = jetty;
         this.streams = streams;
         this.sessions = sessions;
+        this.known = known;
         this.uri = uri;
         this.isOpenToOthers = isOpenToOthers;
     }
@@ -123,8 +130,9 @@ public final class RevtreeServer implements AutoCloseable {
      * @return the URL
      */
     public URI loginUri(String author) {
-        return URI.create(
-                uri + LoginResource.CODE_PATH + "?code=" + sessions.newCode(new Caller(author, Role.ADMIN, true)));
+        Caller admin = new Caller(author, Role.ADMIN, true);
+        known.add(admin);
+        return URI.create(uri + LoginResource.CODE_PATH + "?code=" + sessions.newCode(admin));
     }
 
     /** Stops the server: it takes no more requests, ends all watches, and waits up to 30 s for requests in progress. */
@@ -171,6 +179,7 @@ public final class RevtreeServer implements AutoCloseable {
 
         private final ConfigRoot root;
         private final List<Login> logins = new ArrayList<>();
+        private final KnownCallers known = new KnownCallers();
         private @Nullable Supplier<AccessPolicy> policies;
         private @Nullable Supplier<List<Issuer>> issuers;
         private @Nullable KvStore store;
@@ -230,6 +239,7 @@ public final class RevtreeServer implements AutoCloseable {
          */
         public Builder tokens(TokenFile file) {
             logins.add(file::caller);
+            known.add(file);
             return this;
         }
 
@@ -310,6 +320,7 @@ public final class RevtreeServer implements AutoCloseable {
             }
             tls = new PortTls(tls.certificate(), tls.key(), authorities);
             logins.add(new CertificateLogin(file::caller, file::named));
+            known.add(file);
             return this;
         }
 
@@ -365,6 +376,7 @@ public final class RevtreeServer implements AutoCloseable {
         public Builder withoutLogin(String author) {
             Caller caller = new Caller(author, Role.ADMIN, false, () -> true, true);
             logins.add(request -> caller);
+            known.add(caller);
             hasLogin = false;
             return this;
         }
@@ -536,22 +548,21 @@ public final class RevtreeServer implements AutoCloseable {
             MemoryBudget budget = new MemoryBudget(heapBytes, memoryWaitMillis, () -> jetty);
             Limits limits = new Limits(jetty, budget, new BodyLimit(bodyBytesMax, bodyBytesPerSecond));
             RootService service = new RootService(root, isStrict);
-            RevealLog reveals = new RevealLog(metrics);
-            Access access = new Access(root, policies, caller -> caller);
-            Function<Caller, TreeService> trees =
-                    caller -> service.as(access.permit(caller.identity(), reveals.of(caller)));
+            AuditLog audit = new AuditLog(isBehindProxy, metrics == null ? event -> {} : metrics.auditCounter());
+            Access access = new Access(root, policies, known::current);
+            Admissions admissions = new Admissions(root, callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches();
             StoreResource storeResource = new StoreResource(store, budget);
-            LoginResource login = new LoginResource(sessions);
+            LoginResource login = new LoginResource(sessions, audit);
             Routes routes = new Routes(
                     login,
                     new WatchResource(service, watches),
                     storeResource,
                     metrics == null ? null : metrics::scrape);
-            HttpResponses responses = new HttpResponses(site, limits, service);
-            HttpApi api = new HttpApi(site, callers, limits, trees, routes, login, readiness, responses);
-            GrpcHandler grpc = new GrpcHandler(jetty, site, callers, limits, trees, watches, readiness::isReady);
+            HttpResponses responses = new HttpResponses(site, limits, service, audit);
+            HttpApi api = new HttpApi(site, admissions, limits, routes, login, readiness, responses);
+            GrpcHandler grpc = new GrpcHandler(jetty, site, admissions, limits, audit, watches, readiness::isReady);
             Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
             jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols)));
             jetty.setErrorHandler(responses::sendError);
@@ -575,7 +586,7 @@ public final class RevtreeServer implements AutoCloseable {
             if (retention != null) {
                 toClose.add(pruning(retention));
             }
-            return new RevtreeServer(jetty, toClose, sessions, uri(connector), isOpenToOthers);
+            return new RevtreeServer(jetty, toClose, sessions, known, uri(connector), isOpenToOthers);
         }
 
         private ScheduledPruning pruning(Duration age) {

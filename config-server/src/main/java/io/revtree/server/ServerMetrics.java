@@ -5,12 +5,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.server.grpc.GrpcOutcome;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.resource.Routes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
@@ -50,11 +52,17 @@ public final class ServerMetrics {
                 .register(registry);
     }
 
-    /** Shows the number of reads with plain secrets from now on, and returns the action that counts one. */
-    Runnable revealCounter() {
-        return Counter.builder("revtree.server.reveals")
-                .description("Reads with plain secrets")
-                .register(registry)::increment;
+    /** Shows the numbers of audited events from now on, and returns the action that counts one by its name. */
+    Consumer<String> auditCounter() {
+        AuditLog.EVENTS.forEach(this::auditCounter); // a rate needs the zero before the first event
+        return event -> auditCounter(event).increment();
+    }
+
+    private Counter auditCounter(String event) {
+        return Counter.builder("revtree.server.audit.events")
+                .description("Lines of the audit log")
+                .tag("event", event)
+                .register(registry);
     }
 
     /** Records a request that has ended. */

@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
 import io.revtree.ledger.Ledgers;
 import io.revtree.server.http.Route;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.Sessions;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
@@ -190,7 +191,7 @@ class OpenApiTest {
         Set<String> routes = Stream.concat(
                         Routes.OPEN.stream(),
                         new Routes(
-                                        new LoginResource(new Sessions()),
+                                        new LoginResource(new Sessions(), new AuditLog(false, event -> {})),
                                         new WatchResource(
                                                 new io.revtree.service.root.RootService(network.root, false),
                                                 new io.revtree.server.watch.Watches()),

@@ -97,15 +97,16 @@ class RevealingTest {
             System.setErr(before);
         }
 
+        String from = "\"caller\":\"ada\",\"peer\":\"127.0.0.1\",\"request\":\"GET /v1/tree/devices";
         String commit = ",\"commit\":\"" + network.root.refresh().commit().id() + "\"}";
         assertThat(log.toString(UTF_8)
                         .lines()
-                        .filter(line -> line.contains(" revealed "))
-                        .map(line -> line.split(" revealed ", 2)[1]))
+                        .filter(line -> line.contains("\"event\":\"reveal\""))
+                        .map(line -> line.substring(line.indexOf("\"caller\""))))
                 .containsExactly(
-                        "{\"caller\":\"ada\",\"path\":\"/devices/a\\u2028\\\"b\",\"depth\":0" + commit,
-                        "{\"caller\":\"ada\",\"path\":\"/devices/olt-01\",\"field\":\"snmp_community\"" + commit);
-        assertThat(network.get("/metrics").body()).contains("revtree_server_reveals_total 2.0");
+                        from + "\",\"path\":\"/devices/a\\u2028\\\"b\",\"depth\":0" + commit,
+                        from + "/olt-01\",\"path\":\"/devices/olt-01\",\"field\":\"snmp_community\"" + commit);
+        assertThat(network.get("/metrics").body()).contains("revtree_server_audit_events_total{event=\"reveal\"} 2.0");
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.revtree.server.grpc;
 
 import io.grpc.Context;
 import io.grpc.Status;
+import io.revtree.server.login.Admission;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.Caller;
 import io.revtree.server.message.Fields;
 import io.revtree.server.transport.Limits;
@@ -34,9 +36,9 @@ final class Exchange {
     private final CountedResponse response;
     private final MemoryBudget.Share memory;
     private final ReplyRoom room;
+    private final AuditLog audit;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private volatile @Nullable Caller caller;
-    private volatile @Nullable TreeService tree;
+    private volatile @Nullable Admission admission;
     private volatile @Nullable TreeHead head;
     private volatile @Nullable Throwable refusal;
 
@@ -55,11 +57,13 @@ final class Exchange {
             Response response,
             Callback callback,
             MemoryBudget.Share memory,
-            Limits limits) {
+            Limits limits,
+            AuditLog audit) {
         this.method = method;
         this.request = request;
         this.response = new CountedResponse(request, response, this::reset);
         this.memory = memory;
+        this.audit = audit;
         this.room = limits.replyRoom(request);
         var unused = ended.whenComplete((nothing, fault) -> {
             this.response.end();
@@ -122,19 +126,30 @@ final class Exchange {
 
     // Admission
 
-    void logIn(Caller known, TreeService ofCaller) {
-        caller = known;
-        tree = ofCaller;
+    void logIn(Admission known) {
+        admission = known;
     }
 
-    /** Returns the caller, whom all calls but those of the health service have. */
+    /** Returns the caller with the permit, which all calls but those of the health service have. */
+    Admission admission() {
+        return Objects.requireNonNull(admission);
+    }
+
     Caller caller() {
-        return Objects.requireNonNull(caller);
+        return admission().caller();
+    }
+
+    /** Records the status that ends the call, if it is a refusal of the login or for want of rights. */
+    void auditEnd(Status status) {
+        boolean isUnknown = status.getCode() == Status.Code.UNAUTHENTICATED;
+        if (isUnknown || status.getCode() == Status.Code.PERMISSION_DENIED) {
+            audit.refusal(request, isUnknown ? 401 : 403, String.valueOf(status.getDescription()));
+        }
     }
 
     /** Returns the tree as the caller sees it. */
     TreeService tree() {
-        return Objects.requireNonNull(tree);
+        return admission().tree();
     }
 
     /**

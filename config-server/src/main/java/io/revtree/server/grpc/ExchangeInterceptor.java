@@ -97,6 +97,7 @@ final class ExchangeInterceptor implements ServerInterceptor {
 
         void fail(Throwable fault) {
             StatusRuntimeException status = GrpcFaults.of(fault, exchange.method());
+            exchange.auditEnd(status.getStatus());
             close(status.getStatus(), status.getTrailers() == null ? new Metadata() : status.getTrailers());
         }
     }

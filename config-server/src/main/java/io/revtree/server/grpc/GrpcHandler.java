@@ -1,24 +1,23 @@
 package io.revtree.server.grpc;
 
 import io.grpc.ServerServiceDefinition;
-import io.revtree.server.Role;
 import io.revtree.server.http.SiteGuard;
-import io.revtree.server.login.Caller;
-import io.revtree.server.login.Logins;
+import io.revtree.server.login.Admission;
+import io.revtree.server.login.Admissions;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.transport.BodyLimit;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.RequestBody;
 import io.revtree.server.transport.RequestLimit;
 import io.revtree.server.watch.Watches;
-import io.revtree.service.TreeService;
+import io.revtree.service.access.Permit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -49,30 +48,29 @@ public final class GrpcHandler extends Handler.Wrapper {
     private final MemoryBudget probes = new MemoryBudget(HEALTH_HEAP_BYTES, 10_000, this::getServer);
     private final MemoryBudget healthWatches = new MemoryBudget(HEALTH_HEAP_BYTES, 10_000, this::getServer);
     private final SiteGuard site;
-    private final Logins logins;
+    private final Admissions admissions;
     private final Limits limits;
-    private final Function<Caller, TreeService> trees;
+    private final AuditLog audit;
     private final Health health;
     private final GrpcServlet servlet;
 
     /**
      * Creates the entry.
      *
-     * @param trees returns the tree as a caller sees it
      * @param isReady returns whether the store can be read
      */
     public GrpcHandler(
             Server server,
             SiteGuard site,
-            Logins logins,
+            Admissions admissions,
             Limits limits,
-            Function<Caller, TreeService> trees,
+            AuditLog audit,
             Watches watches,
             BooleanSupplier isReady) {
         this.site = site;
-        this.logins = logins;
+        this.admissions = admissions;
         this.limits = limits;
-        this.trees = trees;
+        this.audit = audit;
         this.health = new Health(isReady);
         List<ServerServiceDefinition> services = new ArrayList<>(new Reflection().services());
         services.add(health.service());
@@ -110,7 +108,7 @@ public final class GrpcHandler extends Handler.Wrapper {
         if (memory == null) {
             return true;
         }
-        Exchange exchange = new Exchange(method, request, response, callback, memory, limits);
+        Exchange exchange = new Exchange(method, request, response, callback, memory, limits, audit);
         orRefuse(exchange, () -> admit(exchange));
         return true;
     }
@@ -130,21 +128,22 @@ public final class GrpcHandler extends Handler.Wrapper {
             receive(exchange, PROBE_BYTES_MAX, message -> pass(exchange, message));
             return;
         }
-        Caller caller = logins.caller(request);
-        exchange.logIn(caller, trees.apply(caller));
+        Admission admission = admissions.of(request);
+        admission.permit().requireAnyRight();
+        exchange.logIn(admission);
         if (Reflection.has(exchange.method())) {
             inPlace(limits.reads(), exchange, () -> servlet.pass(exchange, AdmittedRequest.streaming(exchange)));
         } else {
             receive(
                     exchange,
-                    bytesMax(exchange.method(), caller),
+                    bytesMax(exchange.method(), admission.permit()),
                     message -> inPlace(limits.writes(), exchange, () -> pass(exchange, message)));
         }
     }
 
     /** Returns the greatest size of a message. Only callers who may write get room for large ones. */
-    private int bytesMax(String method, Caller caller) {
-        boolean mayWrite = caller.role().includes(Role.WRITE);
+    private int bytesMax(String method, Permit permit) {
+        boolean mayWrite = permit.writesAnywhere();
         if (mayWrite && method.equals(TreeMethods.COMMIT)) {
             return limits.body().bytesMax();
         }

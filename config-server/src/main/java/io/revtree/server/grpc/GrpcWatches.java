@@ -58,7 +58,7 @@ final class GrpcWatches {
                 Fields.required("pattern", request.getPattern()),
                 Fields.optional(request.getFrom()));
         ((ServerCallStreamObserver<byte[]>) out).setOnCancelHandler(() -> {}); // or a later event would throw
-        Runnable close = watches.open(watch, exchange.caller(), FORMAT, new Sink(exchange, out));
+        Runnable close = watches.open(watch, exchange.admission(), FORMAT, new Sink(exchange, out));
         var unused = exchange.ended().whenCompleteAsync((nothing, fault) -> close.run(), threads);
     }
 

@@ -155,7 +155,7 @@ final class TreeMethods {
             String name, Q prototype, Predicate<Q> reveals, BiFunction<TreeService, Q, Message> translation) {
         return read(name, prototype, (tree, request) -> {
             if (reveals.test(request)) {
-                Exchange.current().caller().requireMayReveal();
+                Exchange.current().admission().requireMayReveal();
             }
             return translation.apply(tree, request);
         });

@@ -1,6 +1,7 @@
 package io.revtree.server.http;
 
 import io.revtree.FaultKind;
+import io.revtree.server.login.Admission;
 import io.revtree.server.login.Caller;
 import io.revtree.server.transport.BodyLimit;
 import io.revtree.server.transport.MemoryBudget;
@@ -9,6 +10,7 @@ import io.revtree.server.transport.RequestBody;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.service.access.Permit;
 import io.revtree.service.json.TreeJson;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
@@ -23,18 +25,16 @@ import org.jspecify.annotations.Nullable;
 public final class Call {
 
     private final Request request;
-    private final Caller caller;
-    private final TreeService tree;
+    private final Admission admission;
     private final Parameters parameters;
     private final BodyLimit bodyLimit;
     private final MemoryBudget.Share memory;
     private @Nullable RequestBody body;
     private @Nullable TreeHead head;
 
-    public Call(Request request, Caller caller, TreeService tree, BodyLimit bodyLimit, MemoryBudget.Share memory) {
+    public Call(Request request, Admission admission, BodyLimit bodyLimit, MemoryBudget.Share memory) {
         this.request = request;
-        this.caller = caller;
-        this.tree = tree;
+        this.admission = admission;
         this.parameters = Parameters.parse(request.getHttpURI().getQuery());
         this.bodyLimit = bodyLimit;
         this.memory = memory;
@@ -44,13 +44,22 @@ public final class Call {
         return request;
     }
 
+    public Admission admission() {
+        return admission;
+    }
+
     public Caller caller() {
-        return caller;
+        return admission.caller();
+    }
+
+    /** Returns the caller's rights, which are the same for the whole request. */
+    public Permit permit() {
+        return admission.permit();
     }
 
     /** Returns the tree as the caller sees it. */
     public TreeService tree() {
-        return tree;
+        return admission.tree();
     }
 
     /** Returns the state that the parameter {@code at} names; by default the newest one. */

@@ -1,6 +1,7 @@
 package io.revtree.server.http;
 
 import io.revtree.FaultKind;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.ReplyStream;
@@ -18,9 +19,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Sender of the replies and faults of HTTP. Thread-safe.
  *
- * @param tree has the schemas of the nodes in faults
+ * @param tree has the schemas of the nodes in faults; nothing is read from it
+ * @param audit gets every refusal
  */
-public record HttpResponses(SiteGuard site, Limits limits, TreeService tree) {
+public record HttpResponses(SiteGuard site, Limits limits, TreeService tree, AuditLog audit) {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpResponses.class);
 
@@ -72,6 +74,8 @@ public record HttpResponses(SiteGuard site, Limits limits, TreeService tree) {
             Reply reply = problem(fault instanceof Refusal refusal ? withStatus(refusal) : fault, request);
             if (reply.status() == 500) {
                 LOG.warn("{} failed", name, fault);
+            } else if (reply.status() == 401 || reply.status() == 403) {
+                audit.refusal(request, reply.status(), String.valueOf(fault.getMessage()));
             }
             send(reply.status() == 401 ? reply.with("WWW-Authenticate", "Bearer") : reply, request, response, callback);
         } catch (IOException | RuntimeException e) {

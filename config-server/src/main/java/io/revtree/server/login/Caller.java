@@ -59,31 +59,7 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
         }
     }
 
-    /**
-     * Returns whether the caller may read plain secrets, and commit with the private key. An anonymous admin may not: every user
-     * of the machine is one, also those who cannot read the key file.
-     *
-     * @return true for an admin who has logged in
-     */
-    public boolean mayReveal() {
-        return role.includes(Role.ADMIN) && !isAnonymous;
-    }
-
-    /**
-     * Refuses a caller who {@link #mayReveal may not reveal}.
-     *
-     * @throws Refusal if the caller may not
-     */
-    public void requireMayReveal() {
-        if (!mayReveal()) {
-            require(Role.ADMIN, "revealing secrets");
-            throw new Refusal(
-                    Reason.FORBIDDEN,
-                    "a server without logins reveals no secrets; start it without no-login, and use a token with the role admin");
-        }
-    }
-
-    private void require(Role needed, String action) {
+    void require(Role needed, String action) {
         if (!role.includes(needed)) {
             throw new Refusal(
                     Reason.FORBIDDEN,

@@ -3,7 +3,9 @@ package io.revtree.server.login;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /** The logins of a server, which tell who sends a request. Thread-safe. */
 public final class Logins {
@@ -31,6 +33,7 @@ public final class Logins {
             if (caller == null) {
                 continue;
             }
+            request.setAttribute(NAME, caller.name());
             boolean isRead =
                     request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
             if (caller.byCookie() && !isRead && !request.getHeaders().contains(PAGE_HEADER)) {
@@ -38,7 +41,6 @@ public final class Logins {
                         Reason.FORBIDDEN,
                         "a cookie alone makes no changes; scripts send a token as Authorization: Bearer TOKEN");
             }
-            request.setAttribute(NAME, caller.name());
             return caller;
         }
         throw new Refusal(
@@ -48,6 +50,10 @@ public final class Logins {
 
     /** Returns the name that {@link #caller} has found for a request; a dash if there is none. */
     public static String name(Request request) {
-        return request.getAttribute(NAME) instanceof String name ? name : "-";
+        return Objects.requireNonNullElse(knownName(request), "-");
+    }
+
+    static @Nullable String knownName(Request request) {
+        return (String) request.getAttribute(NAME);
     }
 }

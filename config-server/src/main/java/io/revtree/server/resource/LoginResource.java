@@ -6,6 +6,7 @@ import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
+import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.Caller;
 import io.revtree.server.login.SessionCookie;
 import io.revtree.server.login.Sessions;
@@ -21,9 +22,11 @@ public final class LoginResource {
     public static final String CODE_PATH = "/login";
 
     private final Sessions sessions;
+    private final AuditLog audit;
 
-    public LoginResource(Sessions sessions) {
+    public LoginResource(Sessions sessions, AuditLog audit) {
         this.sessions = sessions;
+        this.audit = audit;
     }
 
     /** Takes the code in a URL, and sends the browser to the page: by a relative URL, since a proxy may add a prefix. */
@@ -33,6 +36,7 @@ public final class LoginResource {
         if (caller == null) {
             String accepted = request.getHeaders().get("Accept");
             if (accepted != null && accepted.contains("text/html")) {
+                audit.refusal(request, 401, "this link has been used");
                 return Reply.empty(303).with("Location", "./?used"); // a person, who may be logged in already
             }
             throw new HttpFault(
@@ -40,7 +44,7 @@ public final class LoginResource {
                     FaultKind.REFUSED,
                     "this link has been used; start revtree serve again for a new one, or log in with a token");
         }
-        begin(caller, request, response);
+        begin(caller, AuditLog.Proof.LINK, request, response);
         return Reply.empty(303).with("Location", "./");
     }
 
@@ -49,7 +53,7 @@ public final class LoginResource {
         call.parameters().refuseOthers();
         return (response, callback) -> {
             if (!Sessions.isInSession(call.request())) { // a session begins no further one, which would depend on it
-                begin(call.caller(), call.request(), response);
+                begin(call.caller(), AuditLog.proof(call.request(), call.caller()), call.request(), response);
             }
             response.setStatus(204);
             callback.succeeded();
@@ -67,8 +71,9 @@ public final class LoginResource {
         };
     }
 
-    private void begin(Caller caller, Request request, Response response) {
+    private void begin(Caller caller, AuditLog.Proof proof, Request request, Response response) {
         sessions.end(request);
         SessionCookie.set(sessions.begin(caller), request, response);
+        audit.login(request, caller, proof);
     }
 }

@@ -12,6 +12,7 @@ import io.revtree.server.schema.SchemaResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ public final class Routes {
 
     /** Paths that are answered before a login. */
     public static final List<String> OPEN = List.of("/livez", "/readyz", LoginResource.CODE_PATH);
+
+    /** Paths that also answer a caller to whom no rule grants anything, who must be able to learn that and to log out. */
+    public static final Set<String> WITHOUT_RIGHTS = Set.of("/v1/caller", "/v1/login");
 
     private final List<Route> all;
 
@@ -100,6 +104,7 @@ public final class Routes {
                 new Route("POST", "/v1/reconcilers/{name}/resume", ADMIN, ReconcilersResource::resume),
                 new Route("GET", "/v1/watch", READ, watches::watch),
                 new Route("GET", "/v1/caller", READ, ServerResource::caller),
+                new Route("GET", "/v1/rights", READ, RightsResource::reply),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),
                 new Route("GET", "/v1/openapi.json", READ, ServerResource::description),

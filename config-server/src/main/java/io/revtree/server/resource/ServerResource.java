@@ -1,8 +1,10 @@
 package io.revtree.server.resource;
 
+import io.revtree.Region;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.Reply;
 import io.revtree.server.login.Sessions;
+import io.revtree.service.access.Permit;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -21,18 +23,23 @@ public final class ServerResource {
     /** Answers who sends the request, what the caller may do, and which branch the tree is. */
     public static Reply caller(Call call) {
         call.parameters().refuseOthers();
-        return Reply.json(out -> out.beginObject()
-                .name("name")
-                .value(call.caller().name())
-                .name("role")
-                .value(call.caller().role().name().toLowerCase(Locale.ROOT))
-                .name("can_reveal")
-                .value(call.tree().canReveal())
-                .name("session")
-                .value(Sessions.isInSession(call.request()))
-                .name("branch")
-                .value(call.tree().branch())
-                .endObject());
+        Permit permit = call.permit();
+        String issuer = permit.caller().issuer();
+        return Reply.object(out -> {
+            out.name("name").value(call.caller().name());
+            out.name("role").value(call.caller().role().name().toLowerCase(Locale.ROOT));
+            if (issuer != null) {
+                out.name("issuer").value(issuer);
+            }
+            out.name("has_policy").value(permit.hasPolicy());
+            out.name("has_rules").value(permit.isByRules());
+            out.name("has_rights").value(permit.readable() != Region.NONE);
+            out.name("reads_all").value(permit.readsAll());
+            out.name("can_write").value(permit.writesAnywhere());
+            out.name("can_reveal").value(call.tree().canReveal());
+            out.name("session").value(Sessions.isInSession(call.request()));
+            out.name("branch").value(call.tree().branch());
+        });
     }
 
     /** Answers with the OpenAPI description, for generators of clients. */
@@ -49,9 +56,12 @@ public final class ServerResource {
         });
     }
 
-    /** Answers with the metrics, in the format of Prometheus. */
+    /** Answers with the metrics, in the format of Prometheus. They count what happens in all of the tree. */
     public static Reply metrics(Call call, Supplier<String> metrics) {
         call.parameters().refuseOthers();
+        if (!call.permit().readsAll()) {
+            throw call.permit().refusal("read the metrics, which need the right to read /**");
+        }
         return Reply.text(METRICS_TYPE, metrics.get());
     }
 }

@@ -41,7 +41,7 @@ final class TreeRead {
         this.path = TreeResource.path(call);
         this.reveals = call.parameters().flag("reveal");
         if (reveals) {
-            call.caller().requireMayReveal();
+            call.admission().requireMayReveal();
         }
         this.state = call.state();
     }

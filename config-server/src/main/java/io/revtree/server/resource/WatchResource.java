@@ -21,7 +21,8 @@ public final class WatchResource {
     private final TreeService tree;
     private final Watches watches;
 
-    /** @param tree the service of no single caller, so that the watches of all can share their events */
+    /** @param tree the service of no single caller, so that the watches of all can share their events. It only
+     *     writes their JSON; each event comes from the feed of its caller */
     public WatchResource(TreeService tree, Watches watches) {
         this.tree = tree;
         this.watches = watches;
@@ -49,7 +50,7 @@ public final class WatchResource {
         if (call.method().equals("HEAD")) {
             callback.succeeded();
         } else {
-            watches.open(watch, call.caller(), format, new Body(call.request(), response, callback));
+            watches.open(watch, call.admission(), format, new Body(call.request(), response, callback));
         }
     }
 

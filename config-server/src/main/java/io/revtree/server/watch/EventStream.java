@@ -2,7 +2,8 @@ package io.revtree.server.watch;
 
 import io.revtree.CommitId;
 import io.revtree.Registration;
-import io.revtree.server.login.Caller;
+import io.revtree.server.login.Admission;
+import io.revtree.server.login.AuditLog;
 import io.revtree.service.Feed;
 import io.revtree.service.TreeService;
 import io.revtree.service.WatchEvent;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.util.Callback;
@@ -28,8 +30,9 @@ final class EventStream {
 
     private static final int PENDING_BYTES_MAX = 1 << 16;
     private static final int TOGETHER_BYTES_MAX = 1 << 14;
+    private static final String LOGIN_ENDED = "the watch ends, since its login has ended";
 
-    private final Caller caller;
+    private final Admission admission;
     private final TreeService tree;
     private final Feed feed;
     private final String pattern;
@@ -37,6 +40,7 @@ final class EventStream {
     private final SharedEvents events;
     private final EventSink sink;
     private final Set<EventStream> streams;
+    private final AtomicBoolean isRefused = new AtomicBoolean();
     private volatile boolean isBranchDeleted;
 
     // Guarded by this.
@@ -51,17 +55,17 @@ final class EventStream {
     /**
      * Creates a stream.
      *
-     * @param caller gets no event of a commit that follows the end of the login
+     * @param admission its caller gets no event of a commit that follows the end of the login
      * @param streams the open streams, which contain this one from its start to its end
      */
     EventStream(
             Watches.Accepted accepted,
-            Caller caller,
+            Admission admission,
             EventFormat format,
             SharedEvents events,
             EventSink sink,
             Set<EventStream> streams) {
-        this.caller = caller;
+        this.admission = admission;
         this.tree = accepted.tree();
         this.feed = accepted.feed();
         this.pattern = accepted.pattern();
@@ -80,8 +84,8 @@ final class EventStream {
     }
 
     private void changed(WatchEvent event) {
-        if (!caller.isLoggedIn()) {
-            close();
+        if (!admission.caller().isLoggedIn()) {
+            refuse(401, LOGIN_ENDED);
             return;
         }
         byte[] text;
@@ -108,14 +112,29 @@ final class EventStream {
 
     /**
      * Sends the position of the watch, without data: clients and proxies see that the connection lives, and a client
-     * that reconnects does not begin at an event of long ago. Ends the stream instead if the login has ended.
+     * that reconnects does not begin at an event of long ago. Ends the stream instead if the login has ended, or
+     * the right to read its pattern.
      */
     void beat() {
-        if (caller.isLoggedIn() && feed.isPermitted()) {
-            sendPosition();
-        } else {
+        try {
+            if (!admission.caller().isLoggedIn()) {
+                refuse(401, LOGIN_ENDED);
+            } else if (!feed.isPermitted()) {
+                refuse(403, "the watch ends, since its caller may no longer read " + pattern);
+            } else {
+                sendPosition();
+            }
+        } catch (RuntimeException e) { // of the application's policy; the client meets it when it connects again
             close();
         }
+    }
+
+    /** Ends the stream for its login or its rights. The client is told the reason when it connects again. */
+    private void refuse(int status, String reason) {
+        if (!isRefused.getAndSet(true)) {
+            admission.permit().audit().record("refusal", AuditLog.refusal(status, reason));
+        }
+        close();
     }
 
     private synchronized void sendPosition() {

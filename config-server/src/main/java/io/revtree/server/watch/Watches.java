@@ -1,7 +1,7 @@
 package io.revtree.server.watch;
 
 import io.revtree.CommitId;
-import io.revtree.server.login.Caller;
+import io.revtree.server.login.Admission;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.Feed;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
-/** The open watches of a server. They get heart-beats, and end with their login, their branch or the server. Thread-safe. */
+/** The open watches of a server. They get heart-beats, and end with their login, their rights, their branch or the server. Thread-safe. */
 public final class Watches implements AutoCloseable {
 
     private static final int STREAMS_MAX = 10_000;
@@ -108,8 +108,8 @@ public final class Watches implements AutoCloseable {
     }
 
     /** Begins to send the events of a watch. Returns an action that ends it, for a sink that sees its client leave. */
-    public Runnable open(Accepted watch, Caller caller, EventFormat format, EventSink sink) {
-        EventStream stream = new EventStream(watch, caller, format, events, sink, streams);
+    public Runnable open(Accepted watch, Admission admission, EventFormat format, EventSink sink) {
+        EventStream stream = new EventStream(watch, admission, format, events, sink, streams);
         stream.start();
         if (isClosed) { // meanwhile, and perhaps without seeing this stream
             stream.close();

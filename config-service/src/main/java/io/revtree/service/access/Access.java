@@ -1,7 +1,6 @@
 package io.revtree.service.access;
 
 import io.revtree.ConfigRoot;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -10,20 +9,26 @@ public final class Access {
 
     private final ConfigRoot root;
     private final @Nullable Supplier<AccessPolicy> policies;
-    private final Function<Identity, @Nullable Identity> current;
+    private final Callers current;
     private volatile @Nullable BoundPolicy bound;
+
+    /** The callers who can log in. */
+    @FunctionalInterface
+    public interface Callers {
+
+        /** Returns an earlier caller with the role that it has now; null if its login has been removed. */
+        @Nullable
+        Identity now(Identity earlier);
+    }
 
     /**
      * Creates the source.
      *
      * @param policies returns the policy in force, as the same object until that changes; null to go by roles alone
-     * @param current returns an earlier caller with the role that it has now; null if its login has been removed
+     * @param current tells whether an approver can still log in
      * @throws IllegalStateException if a protection has a wrong pattern
      */
-    public Access(
-            ConfigRoot root,
-            @Nullable Supplier<AccessPolicy> policies,
-            Function<Identity, @Nullable Identity> current) {
+    public Access(ConfigRoot root, @Nullable Supplier<AccessPolicy> policies, Callers current) {
         this.root = root;
         this.policies = policies;
         this.current = current;
@@ -59,6 +64,6 @@ public final class Access {
 
     @Nullable
     Identity current(Identity earlier) {
-        return current.apply(earlier);
+        return current.now(earlier);
     }
 }
