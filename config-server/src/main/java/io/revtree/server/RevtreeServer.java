@@ -181,6 +181,7 @@ public final class RevtreeServer implements AutoCloseable {
         private final List<Login> logins = new ArrayList<>();
         private final KnownCallers known = new KnownCallers();
         private @Nullable Supplier<AccessPolicy> policies;
+        private @Nullable AccessFile accessFile;
         private @Nullable Supplier<List<Issuer>> issuers;
         private @Nullable KvStore store;
         private @Nullable ServerMetrics metrics;
@@ -261,7 +262,20 @@ public final class RevtreeServer implements AutoCloseable {
          */
         public Builder access(Supplier<AccessPolicy> inForce) {
             policies = inForce;
+            accessFile = null;
             return this;
+        }
+
+        /**
+         * Takes the rights of callers, and the issuers, from an access file. The {@link #metrics} show whether it is broken.
+         *
+         * @param file the file, which was opened for the root of this server
+         * @return this builder
+         */
+        public Builder access(AccessFile file) {
+            policies = file;
+            accessFile = file;
+            return issuers(file::issuers);
         }
 
         /**
@@ -516,6 +530,10 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "the server has issuers and no policy, and a token alone grants nothing; call access too");
             }
+            if (accessFile != null && !hasLogin) {
+                throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
+                        + " file binds; leave out no-login, and give each caller a token");
+            }
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");
             threads.setDaemon(true);
@@ -578,6 +596,9 @@ public final class RevtreeServer implements AutoCloseable {
             grpc.startHealthWatches(beatMillis);
             if (metrics != null) {
                 metrics.countWatches(watches::count);
+                if (accessFile != null) {
+                    metrics.watch(accessFile);
+                }
             }
             List<AutoCloseable> toClose = new ArrayList<>(List.of(watches, grpc::endHealthWatches, storeResource));
             if (keepsDeadlines) {

@@ -65,6 +65,13 @@ public final class ServerMetrics {
                 .register(registry);
     }
 
+    /** Shows from now on whether an access file is broken. */
+    void watch(AccessFile file) {
+        Gauge.builder("revtree.server.access.broken", () -> file.problems().isEmpty() ? 0 : 1)
+                .description("1 while the access file is broken, and an earlier version is in force")
+                .register(registry);
+    }
+
     /** Records a request that has ended. */
     void answered(String method, String route, int status, long nanos) {
         List<String> tags = List.of(METHODS.contains(method) ? method : Routes.OTHER, route, String.valueOf(status));

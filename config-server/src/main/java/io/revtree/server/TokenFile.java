@@ -3,6 +3,7 @@ package io.revtree.server;
 import io.revtree.FaultKind;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.login.Caller;
+import io.revtree.server.login.ChangingFile;
 import io.revtree.server.login.Login;
 import io.revtree.server.login.PrivateFile;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +32,10 @@ public final class TokenFile {
     private static final String PREFIX = "revtree_";
     private static final int TOKEN_BYTES = 32;
 
-    /** Longest tick of a file system's clock. Two changes within one tick can leave the file with the same version. */
-    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final PrivateFile file;
-    private volatile Content content = new Content("", 0, false, Map.of());
 
-    /**
-     * Content of the file when it was read.
-     *
-     * @param version tells one content from the next
-     * @param seenNanos when this version was first seen
-     * @param isSettled whether it was read a tick later, so that every further change gives another version
-     * @param callers the callers by the hashes of their tokens
-     */
-    private record Content(String version, long seenNanos, boolean isSettled, Map<String, Caller> callers) {}
+    /** The callers by the hashes of their tokens. */
+    private final ChangingFile<Map<String, Caller>> content;
 
     /**
      * Creates a view of a file, which need not exist yet.
@@ -55,6 +44,7 @@ public final class TokenFile {
      */
     public TokenFile(Path file) {
         this.file = new PrivateFile(file);
+        this.content = new ChangingFile<>(file, System::nanoTime, this::read);
     }
 
     /**
@@ -125,19 +115,7 @@ public final class TokenFile {
      */
     private Map<String, Caller> callers() {
         try {
-            Content known = content;
-            String version = file.version();
-            boolean isSame = known.version.equals(version);
-            if (!isSame || !known.isSettled) {
-                long now = System.nanoTime();
-                long seen = isSame ? known.seenNanos : now;
-                if (!isSame) {
-                    checkPrivate();
-                }
-                known = new Content(version, seen, now - seen > TICK_NANOS, parse(file.lines()));
-                content = known;
-            }
-            return known.callers;
+            return content.get();
         } catch (NoSuchFileException e) {
             return Map.of();
         } catch (IOException e) {
@@ -154,7 +132,11 @@ public final class TokenFile {
         file.checkPrivate();
     }
 
-    private Map<String, Caller> parse(List<String> lines) throws IOException {
+    private Map<String, Caller> read(boolean isNew) throws IOException {
+        if (isNew) {
+            checkPrivate();
+        }
+        List<String> lines = file.lines();
         Map<String, Caller> callers = new LinkedHashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             Entry entry = entry(lines, i);

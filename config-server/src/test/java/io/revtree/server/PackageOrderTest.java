@@ -21,6 +21,7 @@ class PackageOrderTest {
     private static final List<String> ORDER = List.of(
             SERVER + ".transport",
             SERVER + ".login",
+            SERVER + ".policy",
             SERVER + ".watch",
             SERVER + ".http",
             SERVER + ".schema",
@@ -32,6 +33,9 @@ class PackageOrderTest {
             SERVER);
 
     private static final int FILES_MAX = 20;
+
+    private static final Set<String> VALUES =
+            Set.of(Role.class.getName(), Issuer.class.getName(), BrokenAccessFileException.class.getName());
 
     /** The classes that read or write a tree past the service, or that give access to those. */
     private static final Set<String> LIBRARY = Set.of(
@@ -67,10 +71,10 @@ class PackageOrderTest {
                 .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(FILES_MAX));
     }
 
-    /** {@link Role} is a plain value that all packages use. It stands on top because programs know it there. */
+    /** Some plain values, which lower packages use, stand on top because programs know them there. */
     @Test
     void aPackageImportsOnlyThoseListedBeforeIt() {
-        assertThat(uses(type -> ORDER.contains(type.getPackageName()) && !type.isEquivalentTo(Role.class)))
+        assertThat(uses(type -> ORDER.contains(type.getPackageName()) && !VALUES.contains(type.getName())))
                 .isNotEmpty()
                 .filteredOn(use -> ORDER.indexOf(use.getTargetClass().getPackageName())
                         > ORDER.indexOf(use.getOriginClass().getPackageName()))
@@ -80,6 +84,6 @@ class PackageOrderTest {
     @Test
     void noRequestReachesTheTreePastTheService() {
         assertThat(uses(type -> LIBRARY.contains(outermost(type))).stream().map(use -> outermost(use.getOriginClass())))
-                .containsOnly(SERVER + ".RevtreeServer", SERVER + ".resource.StoreResource");
+                .containsOnly(SERVER + ".RevtreeServer", SERVER + ".AccessFile", SERVER + ".resource.StoreResource");
     }
 }

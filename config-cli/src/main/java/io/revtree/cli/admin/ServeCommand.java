@@ -20,6 +20,8 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
+import io.revtree.server.AccessFile;
+import io.revtree.server.BrokenAccessFileException;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
 import io.revtree.service.request.TimeText;
@@ -46,6 +48,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  revtree serve",
+            "  revtree serve --access access.yaml",
             "  revtree serve --listen 0.0.0.0:7380 --cert server.crt --key server.key --host config.example",
             "  revtree serve --listen 0.0.0.0:7380 --behind-proxy --host config.example --retention 30d"
         })
@@ -102,6 +105,13 @@ public final class ServeCommand extends StoreCommand {
             paramLabel = "PATH",
             description = "The path below which a proxy offers the server, such as /revtree.")
     private String pathPrefix = "";
+
+    @Option(
+            names = "--access",
+            paramLabel = "FILE",
+            description = "YAML file with rights by path, protected paths and OpenID Connect issuers. Anything that it"
+                    + " does not grant is refused, except to admins. Read again when it changes.")
+    private @Nullable Path access;
 
     @Option(names = "--strict", description = "Refuse edits that change READ_ONLY fields of existing nodes.")
     private boolean strict;
@@ -162,6 +172,9 @@ public final class ServeCommand extends StoreCommand {
                     .keepDeadlines(!StoreUrl.parse(url).flag("readonly", false))
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));
+            if (access != null) {
+                settings.access(accessFile(access, tree));
+            }
             if (age != null) {
                 settings.retention(age);
             }
@@ -194,6 +207,15 @@ public final class ServeCommand extends StoreCommand {
             out.line((server.isOpenToOthers() ? server.uri() : server.loginUri(name)).toString());
             out.flush();
             end.await(server::close);
+        }
+    }
+
+    private AccessFile accessFile(Path file, OpenTree tree) {
+        try {
+            return AccessFile.open(file, tree.root());
+        } catch (BrokenAccessFileException e) {
+            e.problems().forEach(terminal()::errorLine);
+            throw new CommandFault("the access file is broken, so the server does not start", e);
         }
     }
 

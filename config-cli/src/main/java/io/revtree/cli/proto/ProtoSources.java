@@ -1,8 +1,8 @@
 package io.revtree.cli.proto;
 
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Encoding;
 import io.revtree.cli.terminal.Text;
+import io.revtree.service.yaml.Encoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

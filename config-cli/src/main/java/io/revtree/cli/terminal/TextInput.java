@@ -2,6 +2,7 @@ package io.revtree.cli.terminal;
 
 import io.revtree.json.InvalidJsonException;
 import io.revtree.json.TextPosition;
+import io.revtree.service.yaml.Encoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -51,14 +51,6 @@ public record PrivateFile(Path path) {
         }
     }
 
-    /** Returns a text that differs after a change, unless the clock of the file system has not ticked since the last. */
-    public String version() throws IOException {
-        boolean isUnix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
-        return Files.readAttributes(
-                        path, isUnix ? "unix:fileKey,lastModifiedTime,size,ctime" : "fileKey,lastModifiedTime,size")
-                .toString();
-    }
-
     /**
      * Changes the lines, and returns when they are on disk.
      *

@@ -1,4 +1,4 @@
-package io.revtree.cli.terminal;
+package io.revtree.service.yaml;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,0 +1,87 @@
+package io.revtree.server.login;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value that is read from a file, and read again when the file changes. A look at an unchanged file costs one {@code stat}, so each
+ * request can take one. Links are followed each time. Thread-safe.
+ *
+ * @param <T> the type of the value
+ */
+public final class ChangingFile<T> {
+
+    /** Longest tick of a file system's clock. Two changes within one tick can leave the file with the same version. */
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Path path;
+    private final String attributes;
+    private final LongSupplier nanos;
+    private final Reader<T> reader;
+    private volatile @Nullable Content<T> content;
+
+    /** Reads the value, also of a file that is missing. One thread calls it at a time. */
+    @FunctionalInterface
+    public interface Reader<T> {
+
+        /**
+         * Returns the value of the file as it is now.
+         *
+         * @param isNew whether the attributes of the file differ from those at the last successful call
+         */
+        T read(boolean isNew) throws IOException;
+    }
+
+    /**
+     * Content of the file when it was read.
+     *
+     * @param version tells one content from the next
+     * @param seenNanos when this version was first seen
+     * @param isSettled whether it was read a tick later, so that every further change gives another version
+     */
+    private record Content<T>(Object version, long seenNanos, boolean isSettled, T value) {}
+
+    /** Creates a view of a file, which need not exist yet. */
+    public ChangingFile(Path path, LongSupplier nanos, Reader<T> reader) {
+        boolean isUnix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
+        this.path = path;
+        this.attributes = isUnix ? "unix:fileKey,lastModifiedTime,size,ctime" : "fileKey,lastModifiedTime,size";
+        this.nanos = nanos;
+        this.reader = reader;
+    }
+
+    /**
+     * Returns the value of the file as it is now.
+     *
+     * @throws IOException if the reader does; the next call tries again
+     */
+    public T get() throws IOException {
+        Content<T> known = content;
+        return known != null && known.isSettled && known.version.equals(version()) ? known.value : read();
+    }
+
+    /** Reads the value, whether or not the file has changed. */
+    public synchronized T read() throws IOException {
+        Content<T> known = content;
+        Object version = version();
+        long now = nanos.getAsLong();
+        boolean isSame = known != null && known.version.equals(version);
+        long seen = known != null && isSame ? known.seenNanos : now;
+        T value = reader.read(!isSame);
+        content = new Content<>(version, seen, now - seen > TICK_NANOS, value);
+        return value;
+    }
+
+    /** Returns a value that differs after a change, unless the clock of the file system has not ticked since the last. */
+    private Object version() {
+        try {
+            return Files.readAttributes(path, attributes);
+        } catch (IOException e) {
+            return e.getClass(); // the reader meets the same fault, and decides what it means
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.revtree.server.policy;
+
+import io.revtree.server.Issuer;
+import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.access.Grant;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Protection;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** One good version of an access file. The rules are searched once for a caller; later requests cost one look-up. Thread-safe. */
+public final class AccessRules implements AccessPolicy {
+
+    /** The most entries of each cache, which begins again when it is full. */
+    private static final int CACHED_MAX = 4_096;
+
+    private final List<Issuer> issuers;
+    private final List<Rule> rules;
+    private final List<Protect> protects;
+    private final Map<Identity, List<Grant>> byCaller = new ConcurrentHashMap<>();
+
+    /** A renewed token is another identity, since its claims differ, but gets the same list. */
+    private final Map<BitSet, List<Grant>> byMatches = new ConcurrentHashMap<>();
+
+    /** An entry of {@code rules}, with the line on which it begins. */
+    public record Rule(int line, List<Who> who, Grant grant) {
+
+        /** Returns whether the rule holds for a caller. */
+        public boolean matches(Identity caller) {
+            return who.stream().anyMatch(each -> each.matches(caller));
+        }
+    }
+
+    /** An entry of {@code protect}, with the line on which it begins. */
+    public record Protect(int line, Protection protection) {}
+
+    AccessRules(List<Issuer> issuers, List<Rule> rules, List<Protect> protects) {
+        this.issuers = List.copyOf(issuers);
+        this.rules = List.copyOf(rules);
+        this.protects = List.copyOf(protects);
+    }
+
+    public List<Issuer> issuers() {
+        return issuers;
+    }
+
+    public List<Rule> rules() {
+        return rules;
+    }
+
+    public List<Protect> protects() {
+        return protects;
+    }
+
+    @Override
+    public List<Grant> grants(Identity caller) {
+        List<Grant> known = byCaller.get(caller);
+        return known != null ? known : bounded(byCaller).computeIfAbsent(caller, this::search);
+    }
+
+    private List<Grant> search(Identity caller) {
+        BitSet matches = new BitSet();
+        for (int i = 0; i < rules.size(); i++) {
+            matches.set(i, rules.get(i).matches(caller));
+        }
+        return bounded(byMatches)
+                .computeIfAbsent(
+                        matches,
+                        own -> own.stream().mapToObj(i -> rules.get(i).grant).toList());
+    }
+
+    private static <K> Map<K, List<Grant>> bounded(Map<K, List<Grant>> cache) {
+        if (cache.size() >= CACHED_MAX) {
+            cache.clear();
+        }
+        return cache;
+    }
+
+    @Override
+    public List<Protection> protections() {
+        return protects.stream().map(Protect::protection).toList();
+    }
+
+    @Override
+    public Set<String> namedBranches() {
+        return rules.stream()
+                .flatMap(rule -> rule.grant.branches().stream())
+                .filter(name -> !name.contains("*"))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,233 @@
+package io.revtree.server.policy;
+
+import io.revtree.ConfigPath;
+import io.revtree.json.InvalidJsonException;
+import io.revtree.json.Misspelling;
+import io.revtree.server.BrokenAccessFileException;
+import io.revtree.server.policy.AccessRules.Protect;
+import io.revtree.server.policy.AccessRules.Rule;
+import io.revtree.service.access.Grant;
+import io.revtree.service.access.Patterns;
+import io.revtree.service.access.Protection;
+import io.revtree.service.yaml.YamlText;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reader for the text of an access file. It finds all mistakes in one pass, unless the text is not YAML. */
+public final class RulesReader {
+
+    private static final String RULE = "{who: [\"token:anna\"], read: [\"/**\"]}";
+    private static final String PROTECTION = "{branch: main, paths: [\"/**\"], approvals: 1}";
+    private static final String CLAIMS = "{issuer: github, claims: {repository_id: \"123\"}}";
+    private static final List<String> RIGHTS = List.of("read", "write", "reveal", "approve");
+    private static final List<String> RULE_KEYS = List.of("who", "read", "write", "reveal", "approve", "branches");
+    private static final Pattern APPROVALS = Pattern.compile("[1-9][0-9]?");
+
+    private final @Nullable Patterns patterns;
+    private final IssuerReader issuers;
+    private final List<Rule> rules = new ArrayList<>();
+    private final List<Protect> protects = new ArrayList<>();
+
+    /** The patterns that are known to be right. Many rules share some. */
+    private final Set<String> granted = new HashSet<>();
+
+    private RulesReader(Path file, @Nullable Patterns patterns) {
+        this.patterns = patterns;
+        this.issuers = new IssuerReader(file);
+    }
+
+    /**
+     * Reads the rules of a file.
+     *
+     * @param text the content, from {@link AccessText}
+     * @param patterns checks the patterns against a schema; null to check only their syntax
+     */
+    public static AccessRules read(Path file, String text, @Nullable Patterns patterns)
+            throws BrokenAccessFileException {
+        Problems problems = new Problems(file);
+        RulesReader reader = new RulesReader(file, patterns);
+        try {
+            YamlText yaml = new YamlText(text);
+            reader.read(new Value("the file", yaml.parse(), yaml.positions(), problems));
+        } catch (InvalidJsonException e) {
+            problems.add(e.line(), syntaxProblem(e.problem()));
+        }
+        if (problems.reports() > 0) {
+            throw problems.exception();
+        }
+        return new AccessRules(reader.issuers.issuers, reader.rules, reader.protects);
+    }
+
+    /** The reader of YAML words its advice for the nodes of a tree. */
+    private static String syntaxProblem(String problem) {
+        return problem.replace("write {} for a node without fields", "write rules: [] to let only admins in")
+                .replace("save each document as a file of its own", "remove the line with ---");
+    }
+
+    private void read(Value file) {
+        Map<String, Value> keys =
+                file.members("rules: [" + RULE + "]", List.of(), List.of("issuers", "rules", "protect"));
+        if (keys == null) {
+            return;
+        }
+        if (keys.containsKey("issuers")) {
+            issuers.read(keys.get("issuers"));
+        }
+        if (keys.containsKey("rules")) {
+            keys.get("rules").list("a rule").forEach(this::readRule);
+        }
+        if (keys.containsKey("protect")) {
+            keys.get("protect").list("a protection").forEach(this::readProtection);
+        }
+    }
+
+    private void readRule(Value rule) {
+        int before = rule.problems().reports();
+        Map<String, Value> keys = rule.members(RULE, List.of("who"), RULE_KEYS);
+        if (keys == null) {
+            return;
+        }
+        Value who = keys.get("who");
+        List<Who> callers = who == null
+                ? List.of()
+                : who.atLeastOne("name a caller, or remove the rule").stream()
+                        .map(this::who)
+                        .filter(Objects::nonNull)
+                        .toList();
+        Value branches = keys.get("branches");
+        Grant grant = new Grant(
+                granted(keys.get("read")),
+                granted(keys.get("write")),
+                granted(keys.get("reveal")),
+                granted(keys.get("approve")),
+                branches == null
+                        ? Grant.ALL_BRANCHES
+                        : Value.each(branches.atLeastOne("name a branch, or remove it for all"), RulesReader::branch));
+        if (branches != null && !keys.containsKey("write")) {
+            branches.refuse("branches limits only write, which this rule lacks; the other rights hold on all branches");
+        }
+        if (rule.problems().reports() == before && RIGHTS.stream().noneMatch(keys::containsKey)) {
+            rule.refuse("the rule grants nothing; add read, write, reveal or approve");
+        }
+        rules.add(new Rule(rule.line(), callers, grant));
+    }
+
+    private @Nullable Who who(Value entry) {
+        if (!entry.json().isJsonObject()) {
+            return entry.parsed(text -> {
+                Who who = Who.parse(text);
+                if (who.issuer() != null) {
+                    knownIssuer(who.issuer());
+                }
+                return who;
+            });
+        }
+        for (String kind : List.of("token", "group", "user")) {
+            if (entry.json().getAsJsonObject().has(kind)) {
+                entry.refuse("a caller has no space after \"" + kind + ":\"; write " + Who.FORMS);
+                return null;
+            }
+        }
+        List<String> both = List.of("issuer", "claims");
+        Map<String, Value> keys =
+                Objects.requireNonNull(entry.called("a caller").members(CLAIMS, both, both));
+        String issuer = Value.optional(keys.get("issuer"), this::knownIssuer);
+        Map<String, String> claims = keys.containsKey("claims") ? claims(keys.get("claims")) : Map.of();
+        return issuer == null ? null : new Who.Claims(issuer, claims);
+    }
+
+    private static Map<String, String> claims(Value value) {
+        Map<String, Value> given = value.members("{repository_id: \"123\"}");
+        if (given == null) {
+            return Map.of();
+        }
+        if (given.isEmpty()) {
+            value.refuse("claims is empty, which would match everybody who gets a token from the issuer; name a claim");
+        }
+        Map<String, String> claims = new LinkedHashMap<>();
+        given.forEach((name, claim) -> {
+            if (claim.json().isJsonObject()) {
+                claim.refuse("the claim " + name + " is a mapping; join the names of a nested claim with dots");
+                return;
+            }
+            String text = claim.called("the claim " + name).parsed(each -> each);
+            if (text != null && text.contains("*")) {
+                claim.refuse("the claim " + name + " has a *, but values have no wildcards; give the exact value");
+            } else if (text != null) {
+                claims.put(name, text);
+            }
+        });
+        return Map.copyOf(claims);
+    }
+
+    private String knownIssuer(String name) {
+        if (issuers.names.contains(name)) {
+            return name;
+        }
+        String near = Misspelling.nearest(name, issuers.names);
+        throw new IllegalArgumentException("there is no issuer " + name + "; "
+                + (near == null ? "add it under issuers" : "did you mean " + near + "?"));
+    }
+
+    private List<String> granted(@Nullable Value value) {
+        return value == null
+                ? List.of()
+                : Value.each(value.oneOrMore(), pattern -> {
+                    if (patterns == null) {
+                        ConfigPath.parse(pattern);
+                    } else if (!granted.contains(pattern)) {
+                        patterns.checkGranted(pattern);
+                        granted.add(pattern);
+                    }
+                    return pattern;
+                });
+    }
+
+    private void readProtection(Value value) {
+        Map<String, Value> keys =
+                value.members(PROTECTION, List.of("branch", "paths"), List.of("branch", "paths", "approvals"));
+        if (keys == null) {
+            return;
+        }
+        String branch = Value.optional(keys.get("branch"), RulesReader::branch);
+        Integer approvals = Value.optional(keys.get("approvals"), RulesReader::approvals);
+        Value paths = keys.get("paths");
+        List<String> guarded = paths == null
+                ? List.of()
+                : Value.each(paths.atLeastOne("name a pattern, such as /** for the whole branch"), pattern -> {
+                    if (patterns == null) {
+                        ConfigPath.parse(pattern);
+                    } else {
+                        patterns.check(pattern);
+                    }
+                    return pattern;
+                });
+        if (branch != null) {
+            protects.add(new Protect(
+                    value.line(), new Protection(branch, guarded, Objects.requireNonNullElse(approvals, 1))));
+        }
+    }
+
+    private static int approvals(String text) {
+        if (!APPROVALS.matcher(text).matches()) {
+            throw new IllegalArgumentException("approvals is a number from 1 to 99, not " + text);
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static String branch(String name) {
+        if (name.isBlank() || name.contains("~") || name.contains(", ")) {
+            throw new IllegalArgumentException(
+                    "\"" + name + "\" is not the name of one branch; write a name such as main or team-a/*");
+        }
+        return name;
+    }
+}
