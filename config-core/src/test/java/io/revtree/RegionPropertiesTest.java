@@ -9,8 +9,8 @@ import io.revtree.sample.Flow;
 import io.revtree.sample.Flows;
 import io.revtree.sample.LogicalDevice;
 import io.revtree.sample.LogicalPort;
-import io.revtree.sample.VolthaLike;
 import io.revtree.sample.Voltha;
+import io.revtree.sample.VolthaLike;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +65,10 @@ class RegionPropertiesTest {
                 ConfigSnapshot state = root.head().within(region);
                 assertSameReads(state, model.head());
                 ConfigDiff diff = root.diff(before, "main").within(region);
-                assertThat(diff.changes()).isEqualTo(model.diff(modelBefore, "main").changes());
-                assertThat(diff.toJsonPatch()).isEqualTo(model.diff(modelBefore, "main").toJsonPatch());
+                assertThat(diff.changes())
+                        .isEqualTo(model.diff(modelBefore, "main").changes());
+                assertThat(diff.toJsonPatch())
+                        .isEqualTo(model.diff(modelBefore, "main").toJsonPatch());
                 assertThat(state.log().filter(commit -> commit.sequence() > 0).count())
                         .isEqualTo(model.head().commit().sequence());
             }
@@ -118,7 +120,8 @@ class RegionPropertiesTest {
     private static void assertOnlyVisibleChanges(ConfigRoot root, long commits, List<String> patterns) {
         List<ConfigChange> changes = root.diff("main~" + commits, "main").changes();
         assertThat(changes)
-                .filteredOn(change -> !matches(patterns, change.path() + (change.kind() == ChangeKind.LIST ? "/0" : "")))
+                .filteredOn(
+                        change -> !matches(patterns, change.path() + (change.kind() == ChangeKind.LIST ? "/0" : "")))
                 .allMatch(change -> change.kind() == ChangeKind.ADD
                         ? change.changedFieldPaths().equals(List.of("id"))
                         : changes.stream()
@@ -153,7 +156,8 @@ class RegionPropertiesTest {
         LogicalDevice.Builder device = LogicalDevice.newBuilder().setId(id).setDatapathId(random.nextInt(2));
         for (int i = 0; i < 3; i++) {
             if (random.nextBoolean()) {
-                device.addPorts(LogicalPort.newBuilder().setId("" + i).setDeviceId("d".repeat(random.nextInt(2) * 300)));
+                device.addPorts(
+                        LogicalPort.newBuilder().setId("" + i).setDeviceId("d".repeat(random.nextInt(2) * 300)));
             }
         }
         if (random.nextBoolean()) {

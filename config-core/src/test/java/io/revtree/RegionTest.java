@@ -27,7 +27,13 @@ class RegionTest extends HookedRoots {
     void aPatternWithoutWildcardsIsTheOwnFieldsOfItsNode() {
         Region region = region("/logical_devices/a", "/logical_devices/b/ports/*", "/adapters/0");
 
-        assertThat(List.of("/", "/logical_devices/a", "/logical_devices/b", "/logical_devices/b/ports", "/adapters/0", "/health"))
+        assertThat(List.of(
+                        "/",
+                        "/logical_devices/a",
+                        "/logical_devices/b",
+                        "/logical_devices/b/ports",
+                        "/adapters/0",
+                        "/health"))
                 .map(path -> region.extent(root.head(), path))
                 .containsExactly(Extent.BELOW, Extent.NODE, Extent.BELOW, Extent.ALL, Extent.ALL, Extent.NONE);
     }
@@ -39,8 +45,10 @@ class RegionTest extends HookedRoots {
 
         root.add("/notes", Sample.note("first"));
 
-        assertThat(root.diff("main~1", "main").firstChange(region("/notes/5"), Region.NONE)).isEqualTo("/notes");
-        assertThat(root.diff("main~1", "main").firstChange(Region.ALL, region("/notes/0"))).isEqualTo("/notes");
+        assertThat(root.diff("main~1", "main").firstChange(region("/notes/5"), Region.NONE))
+                .isEqualTo("/notes");
+        assertThat(root.diff("main~1", "main").firstChange(Region.ALL, region("/notes/0")))
+                .isEqualTo("/notes");
     }
 
     @Test
@@ -61,10 +69,14 @@ class RegionTest extends HookedRoots {
         Sample.set(root.with(CommitOptions.standard().author("carl").message("hidden")), "1", "3");
         ConfigSnapshot state = root.head().within(region("/adapters/0"));
 
-        assertThat(state.log().limit(2)).map(commit -> commit.author() + ":" + commit.message()).containsExactly("bob:", "anna:own");
+        assertThat(state.log().limit(2))
+                .map(commit -> commit.author() + ":" + commit.message())
+                .containsExactly("bob:", "anna:own");
         assertThat(state.log(LogQuery.ALL.withMessage("both"))).isEmpty();
         assertThat(state.log(LogQuery.ALL.withAuthors("carl"))).isEmpty();
-        assertThat(state.blame("/adapters/0").get("version")).extracting(Commit::message).isEqualTo("");
+        assertThat(state.blame("/adapters/0").get("version"))
+                .extracting(Commit::message)
+                .isEqualTo("");
         assertThat(state.blame("/")).isEmpty();
         assertThat(state.commit().author()).isEmpty();
         assertThat(state.commit().time()).isEqualTo(Instant.EPOCH);
@@ -77,7 +89,9 @@ class RegionTest extends HookedRoots {
         Sample.set(root.with(CommitOptions.standard().message("own")), "0", "1");
         root.prune(Retention.lastCommits(1).grace(Duration.ZERO));
 
-        assertThat(root.head().within(region("/adapters/0")).log()).map(Commit::message).containsExactly("");
+        assertThat(root.head().within(region("/adapters/0")).log())
+                .map(Commit::message)
+                .containsExactly("");
     }
 
     @Test
@@ -86,8 +100,11 @@ class RegionTest extends HookedRoots {
         Voltha own = Voltha.newBuilder().addAdapters(Sample.adapter("0")).build();
 
         assertThat(state.firstHidden("/", own)).isNull();
-        assertThat(state.firstHidden("/", own.toBuilder().setInstanceId("1").build())).isEqualTo("/");
-        assertThat(state.firstHidden("/", own.toBuilder().addAdapters(Sample.adapter("9")).build())).isEqualTo("/adapters/9");
+        assertThat(state.firstHidden("/", own.toBuilder().setInstanceId("1").build()))
+                .isEqualTo("/");
+        assertThat(state.firstHidden(
+                        "/", own.toBuilder().addAdapters(Sample.adapter("9")).build()))
+                .isEqualTo("/adapters/9");
         assertThat(state.firstHidden("/adapters", Sample.adapter("1"))).isEqualTo("/adapters/1");
     }
 
@@ -95,7 +112,9 @@ class RegionTest extends HookedRoots {
     void patternsFollowFieldsByNumberThroughRenamings() {
         try (KvStore own = Sample.store()) {
             Schema first = schema("sites", "labs");
-            ConfigRoot.builder(own, first).create(DynamicMessage.getDefaultInstance(first.root())).close();
+            ConfigRoot.builder(own, first)
+                    .create(DynamicMessage.getDefaultInstance(first.root()))
+                    .close();
             try (ConfigRoot server = ConfigRoot.load(own)) {
                 Region bound = server.head().region(List.of("/sites/a"));
                 upgrade(own, schema("places", "labs"));
@@ -104,12 +123,15 @@ class RegionTest extends HookedRoots {
 
                 assertThat(bound.extent(newest, "/places/a")).isEqualTo(Extent.ALL);
                 assertThat(bound.extent(newest, "/sites/a")).isEqualTo(Extent.NONE);
-                assertThat(newest.region(List.of("/places/a")).extent(server.at("main~2"), "/sites/a")).isEqualTo(Extent.ALL);
+                assertThat(newest.region(List.of("/places/a")).extent(server.at("main~2"), "/sites/a"))
+                        .isEqualTo(Extent.ALL);
             }
             try (ConfigRoot restarted = ConfigRoot.load(own)) {
                 ConfigSnapshot newest = restarted.head();
-                assertThat(newest.region(List.of("/labs/a")).extent(newest, "/sites/a")).isEqualTo(Extent.ALL);
-                assertThatThrownBy(() -> newest.region(List.of("/plaecs/a"))).hasMessageContaining("did you mean /places/a");
+                assertThat(newest.region(List.of("/labs/a")).extent(newest, "/sites/a"))
+                        .isEqualTo(Extent.ALL);
+                assertThatThrownBy(() -> newest.region(List.of("/plaecs/a")))
+                        .hasMessageContaining("did you mean /places/a");
             }
         }
     }

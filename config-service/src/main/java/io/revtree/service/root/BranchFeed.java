@@ -105,6 +105,7 @@ final class BranchFeed implements Feed {
         public void changed(ConfigEvent event) {
             ReadFilter filter = new ReadFilter(root, permit.now());
             if (!isPermitted(filter)) {
+                readable = Region.NONE; // if the right comes back, the listener has missed this event
                 return;
             }
             Region now = filter.permit().readable();

@@ -1,0 +1,49 @@
+package io.revtree.reconciler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.ConfigRoot;
+import io.revtree.ReconcilerException;
+import io.revtree.status.Arrival;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Targets outside of a region are neither listed, nor counted, nor retried. */
+class PartialStatusTest extends Campuses {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/sites/a/switches/", "/sites/*/switches/"})
+    void onlyTheTargetsInARegionExist(String container) {
+        ConfigRoot root = create(5);
+        Reconciler running = start(root);
+        arrived(root);
+        running.close();
+        setVlan(root, "s0", 2);
+        setVlan(root, "s1", 2);
+        Reconcilers own = root.reconcilers(root.head().region(List.of(container + "s1/**", container + "s3/**")));
+
+        assertThat(own.status("push"))
+                .extracting(ReconcilerStatus::targets, ReconcilerStatus::due)
+                .containsExactly(2L, 1L);
+        assertThat(own.targets("push", new TargetQuery("/", false, null, 1)))
+                .map(TargetStatus::path)
+                .containsExactly(path("s1"));
+        assertThat(own.targets("push", new TargetQuery("/sites", false, path("s1"), 5)))
+                .map(TargetStatus::path)
+                .containsExactly(path("s3"));
+        assertThat(own.arrivals("push", List.of("main~1", "main")))
+                .map(Arrival::waiting)
+                .containsExactly(0L, 1L);
+        assertThat(own.target("push", path("s0"))).isNull();
+        assertThatThrownBy(() -> own.unsent("push", path("s0"))).isInstanceOf(ReconcilerException.class);
+
+        assertThat(own.retry("push", "/")).isEqualTo(2);
+        assertThat(status(root).due()).isEqualTo(3);
+    }
+}

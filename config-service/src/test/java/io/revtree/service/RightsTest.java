@@ -1,0 +1,217 @@
+package io.revtree.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigRoot;
+import io.revtree.RuleViolationException;
+import io.revtree.Schema;
+import io.revtree.Violation;
+import io.revtree.examples.access.Device;
+import io.revtree.examples.access.Network;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.access.Audit;
+import io.revtree.service.access.Grant;
+import io.revtree.service.access.Identity;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.RefCondition;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.RequestException.Reason;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.root.RootService;
+import io.revtree.status.Confirmations;
+import io.revtree.status.DeadlineStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The rights of a caller for conflicts, violations, messages, deadlines and folders. */
+class RightsTest {
+
+    private static final String OWN = "/devices/olt-1";
+    private static final String OTHER = "/devices/olt-2";
+    private static final WriteOptions COMMIT = new WriteOptions(null, false, null, Choices.NONE, 100, null);
+    private static final WriteOptions DRY_RUN = new WriteOptions(null, true, null, Choices.NONE, 100, null);
+
+    private final SmallNetwork network = new SmallNetwork();
+    private final ConfigRoot root = network.root;
+    private final TreeService team = team(root, Grant.writing(OWN + "/**"));
+
+    @AfterEach
+    void close() {
+        network.close();
+    }
+
+    private static TreeService team(ConfigRoot root, Grant... grants) {
+        AccessPolicy policy = caller -> List.of(grants);
+        return new RootService(root, false)
+                .as(new Access(root, () -> policy, caller -> caller)
+                        .permit(new Identity("team", Identity.Ceiling.WRITE), Audit.NONE));
+    }
+
+    private static void setVlans(ConfigBranch branch, int vlan, String... paths) {
+        branch.transactVoid(edit -> List.of(paths).forEach(path -> edit.setField(path, "vlan", vlan)));
+    }
+
+    private static Write set(String path, String assignment) {
+        return Write.Edits.of(new Edit.Update(path, new Patch.Assigned(List.of(assignment))));
+    }
+
+    private static void assertRefused(Reason reason, String words, ThrowingCallable request) {
+        assertThatThrownBy(request)
+                .hasMessageContaining(words)
+                .isInstanceOfSatisfying(
+                        RequestException.class, e -> assertThat(e.reason()).isEqualTo(reason));
+    }
+
+    @Test
+    void aRightGuessOfAHiddenValueIsRefusedLikeAWrongOne() {
+        Device hidden = network.device("olt-2");
+
+        for (Write write : List.of(
+                set(OTHER, "vlan=2"),
+                set("/", "name=north"),
+                Write.Edits.of(new Edit.Add(
+                        "/devices", Device.newBuilder().setId("olt-2").build(), false)),
+                Write.Edits.of(new Edit.PutChildren("/devices", List.of(hidden))),
+                Write.Edits.of(new Edit.Put(
+                        "/", Network.newBuilder().addDevices(hidden).build(), true)))) {
+            assertRefused(
+                    Reason.FORBIDDEN, "team may not read", () -> team.head(null).write(write, COMMIT));
+        }
+    }
+
+    @Test
+    void aHiddenConflictRefusesWithoutItsPlaceWhateverSideIsChosen() {
+        setVlans(root.branch("side", "main"), 7, OWN, OTHER);
+        setVlans(root, 8, OTHER);
+        WriteOptions ours = new WriteOptions(null, false, null, Choices.of(List.of("ours"), null), 100, null);
+
+        for (WriteOptions options : List.of(COMMIT, DRY_RUN, ours)) {
+            assertRefused(
+                    Reason.HIDDEN_CONFLICT,
+                    "may not read",
+                    () -> team.head(null).write(new Write.Merge("side"), options));
+        }
+    }
+
+    @Test
+    void aViolationWithHiddenDataRefusesWithoutNamingIt() {
+        Schema ruled = Schema.builder(Network.getDefaultInstance())
+                .unique("access.Device.vlan")
+                .refersTo("access.Device.parent_id", "/devices")
+                .build();
+        try (ConfigRoot program = ConfigRoot.builder(network.store, ruled).load()) {
+            program.upgradeSchema("rules");
+            program.setField(OTHER, "parent_id", "olt-1");
+            TreeService own = team(program, Grant.writing(OWN + "/**"));
+
+            assertThatThrownBy(() -> own.head(null).write(set(OWN, "vlan=2"), COMMIT))
+                    .isInstanceOf(RuleViolationException.class)
+                    .hasMessageContaining(OWN + " vlan")
+                    .hasMessageNotContaining("olt-2");
+            assertThat(own.head(null)
+                            .write(Write.Edits.of(new Edit.Remove(OWN)), DRY_RUN)
+                            .violations())
+                    .map(Violation::path)
+                    .containsExactly("/");
+
+            setVlans(program.with(CommitOptions.standard().ignoreRules()), 2, OWN);
+            List<Violation> listed = new ArrayList<>();
+            own.at(null).checkRules(listed::add);
+            assertThat(listed).isEmpty();
+        }
+    }
+
+    @Test
+    void aCherryPickAndAnUndoCopyNoHiddenMessage() {
+        setVlans(root.branch("side", "main").with(CommitOptions.standard().message("secret plan")), 7, OWN, OTHER);
+        setVlans(root, 7, OTHER);
+        team.head(null).write(new Write.CherryPick("side"), COMMIT);
+        assertThat(root.head().commit().message()).isEqualTo("cherry-pick side");
+
+        setVlans(root.with(CommitOptions.standard().message("secret plan")), 8, OWN, OTHER);
+        team.head(null).write(new Write.Undo("/"), COMMIT);
+
+        assertThat(root.head().commit().message()).startsWith("undo ").doesNotContain("secret");
+        assertThat(List.of(
+                        network.device("olt-1").getVlan(),
+                        network.device("olt-2").getVlan()))
+                .containsExactly(7, 8);
+    }
+
+    @Test
+    void onlyAdminsMoveTagsAndReplaceTheServedBranch() {
+        team.setRef(RefKind.TAG, "v1", null, RefCondition.NONE);
+        team.setRef(RefKind.BRANCH, "draft", null, RefCondition.NONE);
+
+        assertRefused(Reason.FORBIDDEN, "move a tag", () -> team.setRef(RefKind.TAG, "v1", null, RefCondition.NONE));
+        assertRefused(Reason.FORBIDDEN, "delete a tag", () -> team.deleteRef(RefKind.TAG, "v1", RefCondition.NONE));
+        assertRefused(
+                Reason.FORBIDDEN, "name of a branch", () -> team.setRef(RefKind.TAG, "draft", null, RefCondition.NONE));
+        assertRefused(
+                Reason.FORBIDDEN, "name of a tag", () -> team.setRef(RefKind.BRANCH, "v1", null, RefCondition.NONE));
+        assertRefused(Reason.FORBIDDEN, "only admins", () -> team.deleteRef(RefKind.BRANCH, "main", RefCondition.NONE));
+    }
+
+    private String waiting(String message, int vlan, String... paths) {
+        setVlans(root.with(CommitOptions.standard().message(message).confirmWithin(Duration.ofHours(1))), vlan, paths);
+        return root.head().commit().id().toString();
+    }
+
+    @Test
+    void aDecisionOnAWaitingCommitNeedsTheRightToWriteAllOfIt() {
+        String hidden = waiting("hidden", 5, OTHER);
+        String both = waiting("both", 6, OWN, OTHER);
+        String own = waiting("own", 7, OWN);
+        Confirmations confirmations = team.confirmations();
+
+        assertThat(confirmations.unconfirmed()).map(DeadlineStatus::subject).containsExactly("", "own");
+        assertThatThrownBy(() -> confirmations.confirm(hidden))
+                .hasMessageContaining("does not wait")
+                .hasMessageNotContainingAny("hidden", "both");
+        assertRefused(Reason.FORBIDDEN, "write all that it changed", () -> confirmations.confirm(both));
+        assertRefused(Reason.FORBIDDEN, "extend", () -> confirmations.extend(both, Duration.ofMinutes(1)));
+        assertRefused(Reason.FORBIDDEN, "take back", () -> confirmations.rollback(both));
+        assertThat(confirmations.rollback(own).state()).isEqualTo(DeadlineStatus.State.TAKEN_BACK);
+    }
+
+    private Folder folder(String name, String pattern) {
+        return new Folder(name, List.of(pattern), root.head().commit().id(), Map.of(OWN, root.getDeep(OWN)));
+    }
+
+    private static Outcome apply(TreeService caller, Folder folder, WriteOptions options) {
+        return caller.head(null)
+                .apply(folder, ApplyOptions.STANDARD, options, done -> {})
+                .outcome();
+    }
+
+    @Test
+    void aFolderNeedsRightsOnAllThatItAndItsBaseCover() {
+        TreeService reader = team(root, Grant.reading("/devices/**"), Grant.writing(OWN + "/**"));
+        apply(network.service, folder("shared", "/devices/*"), COMMIT);
+
+        assertRefused(
+                Reason.FORBIDDEN, "narrow its patterns", () -> apply(team, folder("mine", "/devices/*"), DRY_RUN));
+        assertThat(apply(reader, folder("mine", "/devices/*"), DRY_RUN).kind()).isEqualTo(Outcome.Kind.PREVIEWED);
+        assertRefused(
+                Reason.FORBIDDEN, "narrow its patterns", () -> apply(reader, folder("mine", "/devices/*"), COMMIT));
+        assertRefused(Reason.FORBIDDEN, "another name", () -> apply(team, folder("shared", OWN), COMMIT));
+        assertRefused(Reason.FORBIDDEN, "another name", () -> team.keepExport("shared", "main"));
+        assertThat(team.keepExport("mine", "main")).isTrue();
+        assertThat(apply(team, folder("mine", OWN), COMMIT).kind()).isEqualTo(Outcome.Kind.UNCHANGED);
+    }
+}
