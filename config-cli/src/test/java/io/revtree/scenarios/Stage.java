@@ -16,6 +16,7 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
+import io.revtree.service.access.AccessPolicy;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.BlobId;
@@ -51,6 +52,9 @@ final class Stage implements AutoCloseable {
 
     /** The private key that the server and the shells of ada and admin have; null for a tree without secrets. */
     private @Nullable Path keyFile;
+
+    /** The rights of the server's callers; null for a server that goes by roles. */
+    private volatile @Nullable AccessPolicy policy;
 
     private record Served(ConfigRoot root, RevtreeServer server, ManagedChannel channel, Map<String, String> tokens) {}
 
@@ -122,6 +126,14 @@ final class Stage implements AutoCloseable {
     /** Takes the private key from the server, which has not started yet, and from the shells. */
     void loseKey() {
         keyFile = null;
+    }
+
+    /** Puts a policy in force. The first one must come before the server starts. */
+    void access(AccessPolicy inForce) {
+        assertThat(served == null || policy != null)
+                .as("the server has started without a policy")
+                .isTrue();
+        policy = inForce;
     }
 
     Door door(Door.Kind kind, String caller) {
@@ -251,7 +263,9 @@ final class Stage implements AutoCloseable {
                 "rita", file.add("rita", Role.READ));
         ConfigRoot.Builder builder = program.apply(ConfigRoot.builder(store));
         ConfigRoot root = (keyFile == null ? builder : builder.keyring(Keyring.read(keyFile))).load();
-        RevtreeServer server = RevtreeServer.builder(root).port(0).tokens(file).start();
+        RevtreeServer.Builder settings = RevtreeServer.builder(root).port(0).tokens(file);
+        RevtreeServer server =
+                (policy == null ? settings : settings.access(() -> Objects.requireNonNull(policy))).start();
         URI uri = server.uri();
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(
                         uri.getHost(), uri.getPort(), InsecureChannelCredentials.create())

@@ -105,6 +105,10 @@ record Write(
         return with("ignore_rules", "true");
     }
 
+    Write override() {
+        return with("override", "true");
+    }
+
     Write keepViolations() {
         return with("keep_violations", "true");
     }

@@ -21,6 +21,11 @@ public interface NodeReader {
      */
     NestedValue get(String path, FieldPath field);
 
+    /** Returns a node as an item of a list. One whose secrets may not be revealed stays sealed, and does not fail the list. */
+    default Message item(String path, int depth) {
+        return get(path, depth);
+    }
+
     /** Returns the children in a container, in the order of their keys. The stream must be closed. */
     Stream<Message> list(String container, int depth);
 }

@@ -106,7 +106,7 @@ final class Reads {
         Unrevealed unrevealed = new Unrevealed();
         NodeReader reader = request.getReveal() ? state.revealing(unrevealed) : state;
         for (String key : page.items()) {
-            Message child = reader.get(container.with(key).toString(), depth);
+            Message child = reader.item(container.with(key).toString(), depth);
             response.addItems(Item.newBuilder().setKey(key).setValue(Any.pack(child)));
         }
         if (unrevealed.count() > 0) {

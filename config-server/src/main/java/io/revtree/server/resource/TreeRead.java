@@ -138,7 +138,7 @@ final class TreeRead {
             for (String key : keys.items()) {
                 out.beginObject();
                 out.name("key").value(key);
-                json.member(out, "value", reader.get(container.with(key).toString(), depth));
+                json.member(out, "value", reader.item(container.with(key).toString(), depth));
                 out.endObject();
             }
             out.endArray();

@@ -75,10 +75,13 @@ final class RevealingReader implements NodeReader {
     public Stream<Message> list(String container, int depth) {
         require(container, true);
         ConfigPath path = ConfigPath.parse(container);
-        return sealed.keys(container).map(key -> {
-            String child = path.with(key).toString();
-            return mayReveal(child, depth != 0) ? get(child, depth) : sealed.get(child, depth);
-        });
+        return sealed.keys(container).map(key -> item(path.with(key).toString(), depth));
+    }
+
+    @Override
+    public Message item(String path, int depth) {
+        require(ConfigPath.parse(path).above().toString(), true);
+        return mayReveal(path, depth != 0) ? get(path, depth) : sealed.get(path, depth);
     }
 
     private void require(String path, boolean isDeep) {
