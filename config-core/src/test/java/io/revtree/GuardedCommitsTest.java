@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.sample.Adapter;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,16 @@ class GuardedCommitsTest extends HookedRoots {
         Sample.set(side, "0", "anna's");
 
         assertThat(guarded(root, "/adapters/0").merge("side").parents()).hasSize(2);
+    }
+
+    @Test
+    void aMergeThatWouldConfirmAWaitingOneIsJudgedByThatOneToo() {
+        Sample.set(root.branch("side", "main"), "1", "bob's");
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))).merge("side");
+
+        assertThatThrownBy(() -> guarded(root, "/adapters/0").merge("side")).hasMessage("/adapters/1");
+
+        assertThat(guarded(root, "/adapters/1").merge("side").parents()).hasSize(2);
     }
 
     @Test

@@ -260,7 +260,22 @@ public final class Branch {
     /** Returns an update after the guard of its commit has let it pass, if there is one. */
     BranchUpdate judged(BranchHead head, CommitInfo info, BranchUpdate update) {
         Guard guard = info.guard();
-        return guard == null ? update : drafter.judged(head, guard, update);
+        if (guard == null) {
+            return update;
+        }
+        CommitObject merged = update.secondParent();
+        if (merged != null && info.deadline() == null) {
+            // A merge that confirms a waiting one changes nothing itself, but makes that one's change last.
+            for (CommitObject waiting : deadlines.get().waitingMerges(this, head, merged)) {
+                Tree after = repository.tree(waiting);
+                guard.judgeCommit(
+                        repository.ancestor(
+                                Objects.requireNonNull(repository.commits().parent(waiting)), after),
+                        after,
+                        false);
+            }
+        }
+        return drafter.judged(head, guard, update);
     }
 
     /** Returns the id of the change that a draft makes, for its announcer. */

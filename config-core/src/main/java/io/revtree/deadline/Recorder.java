@@ -19,6 +19,7 @@ import io.revtree.repository.Repository;
 import io.revtree.repository.Schemas;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -91,20 +92,25 @@ final class Recorder implements DeadlineGuard {
 
     /** Refuses to merge commits that a waiting merge has brought. Confirming one merge would count those of the other as merged. */
     private void refuseOverlap(Branch branch, BranchHead head, CommitObject merged) {
-        Commits commits = repository.commits().with(branch.unpublished());
-        for (Entry entry : records.read()) {
-            boolean isUndecided =
-                    entry.getState() == Entry.State.WAITING || entry.getState() == Entry.State.TAKING_BACK;
-            if (isUndecided
-                    && !entry.getMerged().isEmpty()
-                    && Whereabouts.has(commits, head.commit(), entry)
-                    && commits.descendsFrom(merged, commits.read(DeadlineRecords.id(entry.getMerged())))) {
-                throw new DeadlineException(
-                        FaultKind.CONFLICT,
-                        "commit " + DeadlineRecords.id(entry.getCommit())
-                                + " has merged a part of this, and is not confirmed; confirm it or take it back first");
-            }
+        List<CommitObject> waiting = waitingMerges(branch, head, merged);
+        if (!waiting.isEmpty()) {
+            throw new DeadlineException(
+                    FaultKind.CONFLICT,
+                    "commit " + waiting.get(0).id()
+                            + " has merged a part of this, and is not confirmed; confirm it or take it back first");
         }
+    }
+
+    @Override
+    public List<CommitObject> waitingMerges(Branch branch, BranchHead head, CommitObject merged) {
+        Commits commits = repository.commits().with(branch.unpublished());
+        return records.read().stream()
+                .filter(entry -> entry.getState() == Entry.State.WAITING || entry.getState() == Entry.State.TAKING_BACK)
+                .filter(entry -> !entry.getMerged().isEmpty()
+                        && Whereabouts.has(commits, head.commit(), entry)
+                        && commits.descendsFrom(merged, commits.read(DeadlineRecords.id(entry.getMerged()))))
+                .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
+                .toList();
     }
 
     /** An attempt that is recorded anew on each head. */
