@@ -23,6 +23,8 @@ import io.revtree.cli.confirm.RollbackCommand;
 import io.revtree.cli.confirm.UnconfirmedCommand;
 import io.revtree.cli.demo.DemoCommand;
 import io.revtree.cli.edit.EditCommand;
+import io.revtree.cli.login.LoginCommand;
+import io.revtree.cli.login.LogoutCommand;
 import io.revtree.cli.plan.ApplyCommand;
 import io.revtree.cli.plan.PlanCommand;
 import io.revtree.cli.read.BlameCommand;
@@ -87,7 +89,7 @@ import picocli.CommandLine.Spec;
             "Environment:",
             "  REVTREE_STORE     the URL of the store, if there is no --store or --server",
             "  REVTREE_SERVER    the URL of a server, if there is no --store or --server",
-            "  REVTREE_TOKEN     your token for the server, if there is no --token-file",
+            "  REVTREE_TOKEN     your token for the server, if there is no --token-file; it wins over a login",
             "  REVTREE_AUTHOR    the author of commits, if there is no --author",
             "  REVTREE_KEY_FILE  the file with the private key of secrets, if there is no --key-file",
             "  REVTREE_PROTOC    the protobuf compiler that init and schema use"
@@ -136,6 +138,8 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("resume", ResumeCommand.class);
         COMMANDS.put("serve", ServeCommand.class);
         COMMANDS.put("token", TokenCommand.class);
+        COMMANDS.put("login", LoginCommand.class);
+        COMMANDS.put("logout", LogoutCommand.class);
         COMMANDS.put("keygen", KeygenCommand.class);
         COMMANDS.put("rekey", RekeyCommand.class);
         COMMANDS.put("copy", CopyCommand.class);

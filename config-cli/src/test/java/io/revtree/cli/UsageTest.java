@@ -60,6 +60,8 @@ class UsageTest {
                 "retry",
                 "pause",
                 "resume",
+                "login",
+                "logout",
                 "keygen",
                 "rekey",
                 "copy",

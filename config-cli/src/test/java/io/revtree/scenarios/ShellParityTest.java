@@ -67,6 +67,8 @@ class ShellParityTest {
             "reconcile",
             "serve",
             "token",
+            "login",
+            "logout",
             "keygen",
             "rekey",
             "copy",

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sender of requests to one server. A write is sent once, and no redirect is followed. It uses {@link HttpURLConnection},
+ * Sender of requests to one server. A write is repeated only if its token was refused, and no redirect is followed. It uses {@link HttpURLConnection},
  * which starts in a fraction of the time of {@code java.net.http}. Thread-safe.
  */
 final class Connection {
@@ -49,15 +49,15 @@ final class Connection {
     }
 
     private final ServerUrl address;
-    private final @Nullable String token;
+    private final Credentials credentials;
     private final Answers answers;
     private final Refusals refusals;
 
-    Connection(ServerUrl address, @Nullable String token, Answers answers) {
+    Connection(ServerUrl address, Credentials credentials, Answers answers) {
         this.address = address;
-        this.token = token;
+        this.credentials = credentials;
         this.answers = answers;
-        this.refusals = new Refusals(address.base(), token != null, answers);
+        this.refusals = new Refusals(address.base(), answers);
     }
 
     /** Sends a request, and reads the JSON object of its answer. */
@@ -73,8 +73,30 @@ final class Connection {
      * @throws UnknownOutcomeException if there is no answer to a write
      */
     <T> T send(ApiRequest request, String type, Receiver<T> receiver) {
+        String token = credentials.token();
+        try {
+            return sendWith(token, request, type, receiver);
+        } catch (Refusals.NoLogin first) {
+            if (token == null || !credentials.renew(token)) {
+                throw withoutLogin(token, first);
+            }
+        }
+        String renewed = credentials.token();
+        try {
+            return sendWith(renewed, request, type, receiver); // A request that was not let in has changed nothing.
+        } catch (Refusals.NoLogin second) {
+            throw withoutLogin(renewed, second);
+        }
+    }
+
+    private StoreException withoutLogin(@Nullable String token, Refusals.NoLogin refusal) {
+        return new StoreException(
+                address.base() + " " + credentials.refusal(token, String.valueOf(refusal.getMessage())));
+    }
+
+    private <T> T sendWith(@Nullable String token, ApiRequest request, String type, Receiver<T> receiver) {
         byte[] body = request.body();
-        HttpURLConnection http = connect(request, type, body.length);
+        HttpURLConnection http = connect(token, request, type, body.length);
         try {
             if (http.getDoOutput()) {
                 write(body, http);
@@ -112,7 +134,7 @@ final class Connection {
                 : new StoreUnavailableException(message, cause);
     }
 
-    private HttpURLConnection connect(ApiRequest request, String type, int bodyBytes) {
+    private HttpURLConnection connect(@Nullable String token, ApiRequest request, String type, int bodyBytes) {
         try {
             HttpURLConnection http = (HttpURLConnection)
                     URI.create(address.base() + request.target()).toURL().openConnection();

@@ -28,12 +28,20 @@ import org.jspecify.annotations.Nullable;
  * has answered.
  *
  * @param server the URL of the server, for messages
- * @param hasToken whether requests have a token
  * @param answers reads the nodes in conflicts and changes
  */
-record Refusals(String server, boolean hasToken, Answers answers) {
+record Refusals(String server, Answers answers) {
 
     private static final String SHORTER = "give shorter paths and conditions";
+
+    /** The answer 401, with the server's reason as its message. The remedy depends on the source of the token. */
+    static final class NoLogin extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        NoLogin(String reason) {
+            super(reason);
+        }
+    }
 
     static String type(HttpURLConnection response) {
         return Objects.requireNonNullElse(response.getContentType(), "").toLowerCase(Locale.ROOT);
@@ -48,21 +56,15 @@ record Refusals(String server, boolean hasToken, Answers answers) {
     RuntimeException of(ApiRequest request, int status, HttpURLConnection response) throws IOException {
         boolean isProblem = type(response).startsWith("application/problem+json");
         InputStream body = response.getErrorStream();
-        if (isProblem && status != 401 && body != null) {
-            JsonObject problem = answers.parse(Connection.text(body));
-            if (problem.has("kind")) {
-                return byServer(request, status, problem);
-            }
+        JsonObject problem = isProblem && body != null ? answers.parse(Connection.text(body)) : new JsonObject();
+        if (status != 401 && problem.has("kind")) {
+            return byServer(request, status, problem);
         }
-        RuntimeException fault = isProblem && status == 401 ? withoutLogin() : byOther(request, status, response);
+        RuntimeException fault = isProblem && status == 401
+                ? new NoLogin(Objects.requireNonNullElse(Answers.textOrNull(problem, "detail"), ""))
+                : byOther(request, status, response);
         response.disconnect();
         return fault;
-    }
-
-    private StoreException withoutLogin() {
-        return new StoreException(
-                server + (hasToken ? " does not know the token" : " needs a token")
-                        + "; make one there with revtree token NAME --role write, and give it in REVTREE_TOKEN or with --token-file");
     }
 
     private RuntimeException byServer(ApiRequest request, int status, JsonObject problem) {

@@ -22,7 +22,6 @@ import io.revtree.service.TreeState;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
-import io.revtree.service.request.RequestException;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import io.revtree.store.InvalidStoreUrlException;
@@ -55,8 +54,8 @@ public final class ServerClient implements TreeService, AutoCloseable {
     /** Null until the server has told a state. */
     private volatile @Nullable String branch;
 
-    private ServerClient(ServerUrl address, @Nullable String token, Consumer<String> warnings) {
-        this.connection = new Connection(address, token, answers);
+    private ServerClient(ServerUrl address, Credentials credentials, Consumer<String> warnings) {
+        this.connection = new Connection(address, credentials, answers);
         this.warnings = warnings;
     }
 
@@ -65,16 +64,12 @@ public final class ServerClient implements TreeService, AutoCloseable {
      *
      * @param url the URL, perhaps with a path prefix and the options {@code ca}, {@code cert}, {@code key},
      *     {@code connectTimeout} and {@code requestTimeout}
-     * @param token the token; null for a server without logins, or a login by a client certificate
+     * @param credentials the source of the token, which has none for a server without logins, or a login by a client certificate
      * @param warnings takes a line for each fault that a watch outlasts
      * @throws InvalidStoreUrlException if the URL is wrong
      */
-    public static ServerClient connect(String url, @Nullable String token, Consumer<String> warnings) {
-        if (token != null && !token.matches("[!-~]+")) {
-            throw RequestException.malformed(
-                    "the token is empty, or has spaces or special characters; give it as revtree token prints it");
-        }
-        return new ServerClient(ServerUrl.parse(url), token, warnings);
+    public static ServerClient connect(String url, Credentials credentials, Consumer<String> warnings) {
+        return new ServerClient(ServerUrl.parse(url), credentials, warnings);
     }
 
     @Override

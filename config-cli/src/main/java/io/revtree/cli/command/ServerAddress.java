@@ -1,28 +1,25 @@
 package io.revtree.cli.command;
 
+import io.revtree.cli.client.Credentials;
 import io.revtree.cli.client.ServerClient;
+import io.revtree.cli.credentials.GivenToken;
+import io.revtree.cli.credentials.SavedLogin;
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.cli.terminal.TextInput;
-import io.revtree.cli.terminal.UsageFault;
 import io.revtree.service.TreeHead;
 import io.revtree.service.value.Arguments;
-import java.util.Objects;
+import java.time.InstantSource;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The address of a tree behind a server, with the token that is the login there. */
 final class ServerAddress implements TreeAddress {
 
-    /** The characters that the header of a request can have, without spaces. */
-    private static final Pattern TOKEN = Pattern.compile("[!-~]+");
-
     private final String url;
     private final @Nullable String tokenFile;
     private final Terminal terminal;
 
-    /** The token once it is read. A pipe gives it only once, and {@code edit} connects several times. */
-    private @Nullable String token;
+    /** Null until the first use. A pipe gives its token only once, and {@code edit} connects several times. */
+    private @Nullable Credentials credentials;
 
     ServerAddress(String url, @Nullable String tokenFile, Terminal terminal) {
         this.url = url;
@@ -32,10 +29,11 @@ final class ServerAddress implements TreeAddress {
 
     @Override
     public TreeConnection open(@Nullable String branch, @Nullable String author, Consumer<String> warnings) {
-        if (token == null) {
-            token = readToken();
+        if (credentials == null) {
+            Credentials given = GivenToken.of(tokenFile, terminal);
+            credentials = given != null ? given : new SavedLogin(url, terminal, InstantSource.system());
         }
-        ServerClient client = ServerClient.connect(url, token, warnings);
+        ServerClient client = ServerClient.connect(url, credentials, warnings);
         TreeConnection tree = new TreeConnection(client, branch, client::close);
         try {
             if (branch != null) {
@@ -46,16 +44,6 @@ final class ServerAddress implements TreeAddress {
             tree.close();
             throw e;
         }
-    }
-
-    /** Returns the token without the line ends that editors and shells add; null if none is given. */
-    private @Nullable String readToken() {
-        String text = tokenFile == null ? terminal.variable("REVTREE_TOKEN") : TextInput.read(tokenFile, terminal.in());
-        if (text != null && !TOKEN.matcher(text.strip()).matches()) {
-            throw new UsageFault(Objects.requireNonNullElse(tokenFile, "REVTREE_TOKEN")
-                    + " must hold one token, as revtree token has printed it, and nothing else");
-        }
-        return text == null ? null : text.strip();
     }
 
     @Override

@@ -20,7 +20,8 @@ public abstract class ServiceCommand extends TreeCommand {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The file with your token for the server; by default the token is in REVTREE_TOKEN.")
+            description =
+                    "The file with your token for the server; by default that in REVTREE_TOKEN, or else that of your login.")
     private @Nullable String tokenFile;
 
     /** Creates a command, whose options picocli sets. */

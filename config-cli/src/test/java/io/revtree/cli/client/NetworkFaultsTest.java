@@ -42,7 +42,7 @@ class NetworkFaultsTest {
 
     NetworkFaultsTest() throws IOException {
         relay = new Relay(site.server.uri());
-        client = ServerClient.connect(relay.url(), null, warnings::add);
+        client = ServerClient.connect(relay.url(), () -> null, warnings::add);
         site.add("a");
     }
 

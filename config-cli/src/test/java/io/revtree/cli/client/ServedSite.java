@@ -75,7 +75,7 @@ final class ServedSite implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        remote = ServerClient.connect(server.uri().toString(), null, warnings::add);
+        remote = ServerClient.connect(server.uri().toString(), () -> null, warnings::add);
     }
 
     private static Schema schema(String text, String more, String inAny) {

@@ -1,0 +1,81 @@
+package io.revtree.cli.client;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.revtree.store.InvalidStoreUrlException;
+import java.util.List;
+
+/** The routes of a server that a login needs. They work for a caller without rights too. Thread-safe. */
+public final class LoginRoutes {
+
+    /**
+     * An issuer at which the users of a server log in.
+     *
+     * @param name its name in the server's access file
+     * @param url its URL, as its tokens have it
+     * @param client the id of the public client there
+     * @param scopes the scopes to ask for
+     */
+    public record Offer(String name, String url, String client, List<String> scopes) {}
+
+    /**
+     * The owner of a token, as the server sees it.
+     *
+     * @param name the author of its commits
+     * @param hasRights whether a rule grants it anything
+     */
+    public record Caller(String name, boolean hasRights) {}
+
+    private final ServerUrl address;
+
+    /**
+     * Creates the routes of a server.
+     *
+     * @throws InvalidStoreUrlException if the URL is wrong, or would not protect a token
+     */
+    public LoginRoutes(String url) {
+        this.address = ServerUrl.parse(url);
+    }
+
+    /** Returns the URL of the server without its options: scheme, host, port and path. */
+    public String server() {
+        return address.base();
+    }
+
+    /** Asks the server for its issuers. */
+    public List<Offer> offers() {
+        return connection(() -> null)
+                .json(
+                        ApiRequest.get("/login/issuers"),
+                        answer -> list(answer, "issuers").stream()
+                                .map(each -> offer(each.getAsJsonObject()))
+                                .toList());
+    }
+
+    private static Offer offer(JsonObject issuer) {
+        return new Offer(
+                Answers.text(issuer, "name"),
+                Answers.text(issuer, "url"),
+                Answers.text(issuer, "client"),
+                list(issuer, "scopes").stream().map(JsonElement::getAsString).toList());
+    }
+
+    private static List<JsonElement> list(JsonObject object, String name) {
+        return Answers.member(object, name).getAsJsonArray().asList();
+    }
+
+    /** Asks the server for the owner of a token. */
+    public Caller caller(String token) {
+        return connection(() -> token)
+                .json(
+                        ApiRequest.get("/v1/caller"),
+                        caller -> new Caller(
+                                Answers.text(caller, "name"),
+                                !caller.has("has_rights")
+                                        || caller.get("has_rights").getAsBoolean()));
+    }
+
+    private Connection connection(Credentials credentials) {
+        return new Connection(address, credentials, new Answers(new Schemas()));
+    }
+}

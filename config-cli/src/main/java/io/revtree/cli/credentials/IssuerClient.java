@@ -1,0 +1,219 @@
+package io.revtree.cli.credentials;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import io.revtree.cli.terminal.Text;
+import io.revtree.server.Issuer;
+import io.revtree.store.StoreException;
+import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.StoreUrl;
+import io.revtree.store.TlsSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shell as a public client of an issuer. Requests go over TLS or to this machine, and follow no redirect.
+ *
+ * @param url the URL of the issuer
+ * @param id the id of the client there
+ * @param caFile the file with the authority of the issuer's certificate; null for those that the JVM trusts
+ */
+public record IssuerClient(String url, String id, @Nullable String caFile) {
+
+    private static final int CONNECT_MILLIS = 5_000;
+    private static final int READ_MILLIS = 30_000;
+    private static final int ANSWER_BYTES_MAX = 1 << 20;
+    private static final int QUOTE_CHARS_MAX = 300;
+
+    /** A token is renewed this early, so that it does not expire on its way. */
+    private static final int MARGIN_SECONDS = 10;
+
+    /** Thrown when the issuer answers with an error of OAuth. */
+    public static final class RefusedException extends StoreException {
+        private static final long serialVersionUID = 1L;
+
+        private final String code;
+
+        RefusedException(String message, String code) {
+            super(message);
+            this.code = code;
+        }
+
+        /** Returns the code of the error, such as {@code invalid_grant}. */
+        public String code() {
+            return code;
+        }
+    }
+
+    /** Returns a text from an issuer, short and without characters that a terminal would obey. */
+    public static String quote(String text) {
+        String plain = Text.plain(text).replaceAll("\\p{Cf}", "");
+        return plain.length() > QUOTE_CHARS_MAX ? plain.substring(0, QUOTE_CHARS_MAX) + "..." : plain;
+    }
+
+    /** Returns the words with which a message names the issuer. */
+    public String label() {
+        return "the issuer " + quote(url);
+    }
+
+    /** Parses an address of the issuer, and refuses one at which others could read a token or a password. */
+    public URI address(String text) {
+        try {
+            URI address = new URI(text);
+            if (address.getHost() != null
+                    && address.getPort() <= 0xffff
+                    && Issuer.isProtected(new URI(text.split("#", 2)[0]))) {
+                return address;
+            }
+        } catch (URISyntaxException e) {
+            // The message below covers this.
+        }
+        throw new StoreException(label() + " has the address " + quote(text)
+                + ", which does not protect a login; it needs a URL with https://");
+    }
+
+    /** Reads the issuer's description of itself. */
+    public IssuerAnswer discover() {
+        IssuerAnswer document = send(address(url.replaceFirst("/$", "") + "/.well-known/openid-configuration"), null);
+        if (!document.text("issuer").equals(url)) {
+            throw new StoreException(label() + " calls itself " + quote(document.text("issuer"))
+                    + "; the server's access file must have that URL");
+        }
+        return document;
+    }
+
+    /**
+     * Sends a form in the name of the client.
+     *
+     * @throws RefusedException if the answer is an error
+     * @throws StoreUnavailableException if the issuer is away
+     */
+    public IssuerAnswer post(URI endpoint, Map<String, String> form) {
+        return send(
+                endpoint,
+                form.entrySet().stream()
+                        .map(field -> "&" + field.getKey() + "=" + encoded(field.getValue()))
+                        .collect(Collectors.joining("", "client_id=" + encoded(id), "")));
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    }
+
+    private IssuerAnswer send(URI endpoint, @Nullable String form) {
+        try {
+            HttpURLConnection http = open(endpoint);
+            try {
+                if (form != null) {
+                    http.setDoOutput(true);
+                    try (OutputStream out = http.getOutputStream()) {
+                        out.write(form.getBytes(UTF_8));
+                    }
+                }
+                return receive(http);
+            } finally {
+                http.disconnect();
+            }
+        } catch (IOException e) {
+            String remedy = e instanceof SSLException
+                    ? "name its authority with revtree login --issuer-ca FILE"
+                    : "try again later";
+            throw new StoreUnavailableException(
+                    label() + " cannot be reached (" + quote(Text.reason(e)) + "); " + remedy, e);
+        }
+    }
+
+    private HttpURLConnection open(URI endpoint) throws IOException {
+        HttpURLConnection http =
+                (HttpURLConnection) address(endpoint.toString()).toURL().openConnection();
+        if (caFile != null && http instanceof HttpsURLConnection secure) {
+            TlsSettings tls = TlsSettings.of(StoreUrl.parse("https://issuer?ca=" + encoded(caFile)));
+            secure.setSSLSocketFactory(tls.context().getSocketFactory());
+        }
+        http.setConnectTimeout(CONNECT_MILLIS);
+        http.setReadTimeout(READ_MILLIS);
+        http.setInstanceFollowRedirects(false);
+        http.setRequestProperty("Accept", "application/json");
+        return http;
+    }
+
+    private IssuerAnswer receive(HttpURLConnection http) throws IOException {
+        int status = http.getResponseCode();
+        if (status >= 500) {
+            throw new StoreUnavailableException(label() + " answers " + status + "; try again later");
+        }
+        InputStream body = status >= 400 ? http.getErrorStream() : http.getInputStream();
+        IssuerAnswer answer =
+                new IssuerAnswer(this, parse(body == null ? new byte[0] : body.readNBytes(ANSWER_BYTES_MAX)));
+        if (answer.has("error")) {
+            String words = answer.text("error")
+                    + (answer.has("error_description") ? ": " + answer.text("error_description") : "");
+            throw new RefusedException(
+                    label() + " refuses (" + quote(words) + "); check the settings of the client " + quote(id)
+                            + " there",
+                    answer.text("error"));
+        }
+        if (status == 429) {
+            throw new StoreUnavailableException(label() + " gets too many requests; try again later");
+        }
+        if (status / 100 != 2) {
+            throw new StoreException(
+                    label() + " answers " + status + "; check its URL and its client in the server's access file");
+        }
+        return answer;
+    }
+
+    /** Returns an empty object for a body that is not a JSON object. The parser's message could quote a token. */
+    private static JsonObject parse(byte[] body) {
+        try {
+            return JsonParser.parseString(new String(body, UTF_8)) instanceof JsonObject json ? json : new JsonObject();
+        } catch (JsonParseException e) {
+            return new JsonObject();
+        }
+    }
+
+    /**
+     * Asks for tokens.
+     *
+     * @param now the time from which their lifetime counts
+     * @throws RefusedException if the issuer gives none
+     */
+    public Tokens tokens(URI endpoint, Map<String, String> grant, Instant now) {
+        IssuerAnswer answer = post(endpoint, grant);
+        String access = answer.text("access_token");
+        if (!GivenToken.TOKEN.matcher(access).matches()) {
+            throw answer.wrong("access_token");
+        }
+        long seconds = answer.seconds("expires_in", 0);
+        return new Tokens(
+                access,
+                seconds > 0 ? now.plusSeconds(seconds - Math.min(MARGIN_SECONDS, seconds / 2)) : null,
+                answer.textOrNull("refresh_token"));
+    }
+
+    /** Returns new tokens for a refresh token, which stays in use unless the issuer replaces it. */
+    Tokens refresh(URI endpoint, String refresh, Instant now) {
+        Tokens next = tokens(endpoint, Map.of("grant_type", "refresh_token", "refresh_token", refresh), now);
+        return new Tokens(next.access(), next.expiry(), Objects.requireNonNullElse(next.refresh(), refresh));
+    }
+
+    /** Makes a refresh token worthless. */
+    public void revoke(URI endpoint, String refresh) {
+        IssuerAnswer unused = post(endpoint, Map.of("token", refresh, "token_type_hint", "refresh_token"));
+    }
+}

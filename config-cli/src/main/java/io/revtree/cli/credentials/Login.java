@@ -1,0 +1,21 @@
+package io.revtree.cli.credentials;
+
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A login at a server, with all that its renewal needs. The endpoints are those of the time of the login, so a server cannot
+ * direct the refresh token elsewhere later.
+ *
+ * @param issuer the issuer of the tokens
+ * @param tokenEndpoint the place where they are renewed
+ * @param revocationEndpoint the place where they are revoked; null if the issuer has none
+ * @param tokens the newest tokens
+ */
+public record Login(
+        IssuerClient issuer, URI tokenEndpoint, @Nullable URI revocationEndpoint, Tokens tokens) {
+
+    Login with(Tokens newer) {
+        return new Login(issuer, tokenEndpoint, revocationEndpoint, newer);
+    }
+}
