@@ -11,6 +11,31 @@ interface Caller {
   /** Whether the server has a key, and reveals secrets to this caller. */
   can_reveal?: boolean;
   branch: string;
+  /** Whether the server has a policy, and whether its rules decide for this caller instead of the role alone. */
+  has_policy: boolean;
+  has_rules: boolean;
+  /** False if no rule grants anything. */
+  has_rights: boolean;
+  reads_all: boolean;
+  /** Whether the caller may write anywhere. */
+  can_write: boolean;
+}
+
+/** How much of a place a right reaches: nothing, some nodes below it, its own fields, or everything. */
+type Extent = 'none' | 'below' | 'node' | 'all';
+
+type Rights = Record<'read' | 'write' | 'reveal' | 'protect', Extent>;
+
+interface BranchRights {
+  may_write_branch: boolean;
+  /** Whether the caller may create and delete the branch. */
+  may_manage_branch: boolean;
+  may_tag: boolean;
+}
+
+interface RightsAnswer extends BranchRights {
+  rights: Rights;
+  children: Record<string, Rights>;
 }
 
 interface Commit {
@@ -109,6 +134,42 @@ interface Preview extends Changes, Violations {
   /** The commit that an undo takes back. */
   undone?: Commit;
   conflicts: Conflict[];
+}
+
+/** The answer to a write. */
+interface Outcome extends Changes {
+  deadline?: Deadline;
+  /** The proposal that the write has opened. */
+  proposal?: Proposal;
+}
+
+interface Proposal {
+  id: number;
+  /** Empty for a caller who may not read all of the change. */
+  title: string;
+  branch: string;
+  into: string;
+  proposer: string;
+  time: string;
+  confirm_within?: string;
+  confirm_when_applied?: string;
+  state: 'open' | 'landed' | 'rejected';
+  ended_by?: string;
+  reason?: string;
+  commit?: string;
+}
+
+interface Review {
+  proposal: Proposal;
+  /** The newest commit of its branch; absent if that is gone. */
+  head?: string;
+  change: Preview;
+  has_hidden: boolean;
+  approvals: {approver: string; time: string; change_id: string; why_void?: string}[];
+  approvals_missing: number;
+  why_not_approve?: string;
+  why_not_land?: string;
+  may_reject: boolean;
 }
 
 interface Log<Entry = Commit> {

@@ -8,12 +8,12 @@ interface Page {
   readonly caller: Caller;
   /** The name of the branch that is shown and changed. `caller.branch` is the server's own. */
   readonly branch: string;
-  canWrite(): boolean;
+
   /** Shows another place. Asks first if a form has input, unless that is to be discarded. */
   go(url: string, options?: {discards?: boolean}): Promise<void>;
   /** Shows the same place again, as it is now. */
   again(): Promise<void>;
-  /** Shows a change before it is made. Resolves to the commit, or to null if there is none. */
+  /** Shows a change before it is made. Resolves to the commit, or to null if there is none, as after a proposal. */
   preview(change: PendingChange): Promise<Changes | null>;
   /** Returns the handler of a button, which shows why an action was not done. */
   action(run: () => Promise<unknown>): () => Promise<void>;
@@ -44,6 +44,8 @@ interface Seen {
   commit: Commit | null;
   /** The id of the newest commit when the place was read. Changes are made from this state. */
   head: string;
+  /** The user's rights at the place, on the page's branch. */
+  rights: Rights;
   /** The tags of the place in that state; null for a user who cannot change it. */
   tags: Tags | null;
 }
@@ -86,6 +88,9 @@ interface PendingChange {
   /** Is called if the user leaves the change while it has violations. */
   refused?(preview: Preview): void;
 }
+
+/** The way of a change to its branch. The last two are the names of parameters. */
+type Passage = 'direct' | 'propose' | 'override';
 
 type Side = 'ours' | 'theirs';
 

@@ -44,6 +44,7 @@ class PageResourceTest {
                         PROXY + "/page/editor.css",
                         PROXY + "/page/status.css",
                         PROXY + "/page/deadlines.css",
+                        PROXY + "/page/proposals.css",
                         PROXY + "/page/page.js");
     }
 

@@ -12,7 +12,7 @@ export const BRANCH = new URLSearchParams(location.search).get('branch') ?? '';
 
 /** The routes that do not depend on a branch. */
 const OF_ALL_BRANCHES =
-  /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback)/;
+  /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback|rights|proposals)/;
 
 /** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
 const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;
@@ -30,6 +30,8 @@ export class Problem extends Error {
     this.field = field;
     /** @type {TextError | null} */
     this.inText = null;
+    /** The server's name for the cause, such as PROTECTED; empty if the status says all. */
+    this.reason = '';
   }
 
   /** Returns whether the server or its store is unavailable, so that the same request can succeed later. */
@@ -52,6 +54,7 @@ export function asProblem(caught) {
  * @param {string} detail
  */
 function refusal(status, detail = `the server answered ${status}`) {
+  if (status === 403) return new Problem(status, `Not allowed: ${detail}`);
   const [position = '', place = ''] = IN_BODY.exec(detail) ?? [];
   return new Problem(status, `${place && `${place}: `}${detail.slice(position.length)}`, place.split(/[.[]/)[0]);
 }
@@ -102,7 +105,10 @@ export async function send(method, url, {body, yaml, conditions, signal} = {}) {
 function jsonOf({response, text}) {
   const json = response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text) : {};
   if (response.ok) return json;
-  throw Object.assign(refusal(response.status, json.detail), {inText: json.line ? json : null});
+  throw Object.assign(refusal(response.status, json.detail), {
+    inText: json.line ? json : null,
+    reason: json.reason ?? '',
+  });
 }
 
 /**
@@ -141,7 +147,7 @@ export async function tagOf(url, parameters) {
 export const newest = async () => (await get('/v1/log', {limit: 1})).commits[0].id;
 
 /**
- * Returns the result of a read, or null if its target does not exist or is gone.
+ * Returns the result of a read, or null if its target does not exist, is gone, or is hidden from the user.
  * @template T
  * @param {Promise<T>} reading
  */
@@ -149,7 +155,7 @@ export async function ifFound(reading) {
   try {
     return await reading;
   } catch (problem) {
-    if ([400, 404, 410].includes(asProblem(problem).status)) return null;
+    if ([400, 403, 404, 410].includes(asProblem(problem).status)) return null;
     throw problem;
   }
 }

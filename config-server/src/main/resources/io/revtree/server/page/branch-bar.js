@@ -4,21 +4,29 @@ import {get, ifFound} from './api.js';
 import {divergences, standing} from './divergence.js';
 import * as places from './places.js';
 import {merge} from './refs.js';
+import {branchRights} from './rights.js';
 import {hereOn} from './switcher.js';
 
+/** @typedef {Divergence & {mayUpdate: boolean, mayMerge: boolean}} BranchStanding */
+
 /**
- * Returns the divergence of the page's branch; null if there is no such branch.
+ * Returns the divergence of the page's branch, and whether the user may merge in each direction; null if there is no such branch.
  * @param {Page} page
+ * @returns {Promise<BranchStanding | null>}
  */
-export async function divergenceOf({branch, caller}) {
+export async function divergenceOf(page) {
+  const {branch, caller} = page;
   /** @type {Commit | null} */
   const head = await ifFound(get('/v1/branches', {name: branch}));
-  return (head && (await divergences({[branch]: head}, caller.branch)).get(branch)) ?? null;
+  const divergence = head && (await divergences({[branch]: head}, caller.branch)).get(branch);
+  if (!divergence) return null;
+  const [own, base] = await Promise.all([branchRights(page), branchRights(page, caller.branch)]);
+  return {...divergence, mayUpdate: own.may_write_branch, mayMerge: base.may_write_branch};
 }
 
 /**
  * @param {Page} page
- * @param {Divergence} divergence
+ * @param {BranchStanding} divergence
  */
 export function branchBar(page, divergence) {
   const {branch} = page;
@@ -32,12 +40,12 @@ export function branchBar(page, divergence) {
     <span class="actions">
       ${divergence.merged ? nothing : html`<a class="button small" href=${changes}>Changes</a>`}
       ${
-        divergence.behind && page.canWrite()
+        divergence.behind && divergence.mayUpdate
           ? html`<button class="small" @click=${page.action(() => merge(page, base))}>Update from ${base}</button>`
           : nothing
       }
       ${
-        !divergence.merged && page.canWrite()
+        !divergence.merged && divergence.mayMerge
           ? html`<a class="button small" href=${places.link('/branches', {branch: '', merge: branch})}
               >Merge into ${base}</a
             >`

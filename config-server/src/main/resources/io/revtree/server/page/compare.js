@@ -8,6 +8,7 @@ import {commitAt} from './heading.js';
 import {isNested} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
+import {proposeButton} from './proposals.js';
 import {commitLink, differing, shown} from './values.js';
 
 const SHOWN = 500;
@@ -34,10 +35,11 @@ export async function compareView(page, url) {
   const to = value('to', page.branch);
   const from = value('from', head.parents[0] ?? page.branch);
   const isFromMergeBase = url.searchParams.has('merge_base');
-  const [left, right, result] = await Promise.all([
+  const [left, right, result, proposing] = await Promise.all([
     ifFound(commitAt(from)),
     ifFound(commitAt(to)),
     (a === b ? states(a, from, to, isFromMergeBase) : nodes(a, b, from, to)).catch(refusal),
+    isFromMergeBase && a === b ? proposeButton(page, to, from) : nothing,
   ]);
   /** @param {Event} event */
   const ask = (event) =>
@@ -69,10 +71,13 @@ export async function compareView(page, url) {
     </fieldset>`;
   return {
     title: 'Compare',
-    content: html`<div class="head"><h1 tabindex="-1">Compare</h1></div>
+    content: html`<div class="head">
+        <h1 tabindex="-1">Compare</h1>
+        ${proposing}
+      </div>
       <form class="sides" @submit=${ask}>
         ${side('Left', 'a', a, 'from', from, left)} ${side('Right', 'b', b, 'to', to, right)}
-        <button class="main">Compare</button>
+        <button class=${proposing === nothing ? 'main' : nothing}>Compare</button>
         ${
           a === b
             ? html`<label class="since"
@@ -93,7 +98,7 @@ export async function compareView(page, url) {
  */
 function refusal(caught) {
   const {status, message} = asProblem(caught);
-  if (![400, 404, 410].includes(status)) throw caught;
+  if (![400, 403, 404, 410].includes(status)) throw caught;
   return html`<p class="problem" role="alert">${message}</p>`;
 }
 

@@ -67,6 +67,30 @@ export function choices({conflicts, lists, stories}, names, chosen, choose) {
 }
 
 /**
+ * Shows the sides of conflicts that cannot be decided here.
+ * @param {Conflict[]} conflicts
+ * @param {[string, string]} names the names of the sides
+ */
+export function conflictList(conflicts, names) {
+  /** @type {(conflict: Conflict, side: Side, i: number) => unknown} */
+  const option = (conflict, side, i) =>
+    html`<div class="option ${side}">
+      <p class="side">In <bdi>${names[i]}</bdi></p>
+      <div class="offer">${offer(conflict, side, undefined, [])}</div>
+    </div>`;
+  return html`<ol class="changes">
+    ${conflicts.map(
+      (conflict) =>
+        html`<li class="conflict ${isRun(conflict) ? 'run' : ''}">
+          <div class="place"><bdi>${conflict.path}</bdi> ${fieldName(conflict)}</div>
+          ${base(conflict)}
+          <div class="options">${SIDES.map((side, i) => option(conflict, side, i))}</div>
+        </li>`,
+    )}
+  </ol>`;
+}
+
+/**
  * Shows a commit without a link, which would leave the decision.
  * @param {Commit} commit
  */

@@ -5,6 +5,8 @@ import * as places from './places.js';
 import * as edits from './edits.js';
 import {form} from './form.js';
 import {crumbs, past} from './heading.js';
+import {protectionNote} from './protection.js';
+import {covers, mayAdd} from './rights.js';
 import {rows} from './rows.js';
 import {placeStatus} from './targets.js';
 
@@ -22,7 +24,8 @@ export async function container(page, url, seen) {
     placeStatus(page, seen),
   ]);
   const count = parent.children.find((child) => child.name === places.segments(path).at(-1))?.count ?? 0;
-  const isAdding = !at && url.searchParams.has('add') && page.canWrite();
+  const canAdd = !at && (await mayAdd(page, path, place.key));
+  const isAdding = canAdd && url.searchParams.has('add');
   // A read-only field cannot be changed later, so it is given here.
   const addable = place.fields.filter((field) => field.access !== 'REAL_TIME');
   /** @param {Values} values */
@@ -34,25 +37,26 @@ export async function container(page, url, seen) {
     <div class="head">
       <h1 tabindex="-1">${places.title(path)} <small>${count.toLocaleString('en')}</small></h1>
       <div class="actions">
-        ${
-          at || isAdding || !page.canWrite()
-            ? nothing
-            : html`<a class="button" href=${places.href(path, '', {add: '1'})}>Add</a>`
-        }
+        ${!canAdd || isAdding ? nothing : html`<a class="button" href=${places.href(path, '', {add: '1'})}>Add</a>`}
         <a class="button" href=${places.link('/log', {path, at})}>History</a>
       </div>
     </div>
-    ${past(page, seen)} ${status}
+    ${past(page, seen)} ${protectionNote(seen)} ${status}
     ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
-    ${count ? await rows(page, url, seen, count) : isAdding ? nothing : empty(page, seen)}`;
+    ${count ? await rows(page, url, seen, count) : isAdding ? nothing : empty(seen, canAdd)}`;
 }
 
 /**
- * @param {Page} page
  * @param {Seen} seen
+ * @param {boolean} canAdd
  */
-const empty = (page, {place, at}) =>
+const empty = ({place, at, rights}, canAdd) =>
   html`<div class="panel blank">
-    <p><b>Nothing is in ${places.title(place.path)}${at ? ' at this time' : ' yet'}.</b></p>
-    ${at || !page.canWrite() ? nothing : html`<p>Add the first one here, or many with <code>revtree import FILE</code>.</p>`}
+    <p>
+      <b
+        >Nothing${covers(rights.read) ? '' : ' that you may read'} is in
+        ${places.title(place.path)}${at ? ' at this time' : ' yet'}.</b
+      >
+    </p>
+    ${!canAdd ? nothing : html`<p>Add the first one here, or many with <code>revtree import FILE</code>.</p>`}
   </div>`;

@@ -5,6 +5,7 @@ import {asProblem, ifFound, send, withQuery} from './api.js';
 import {element} from './dom.js';
 import './keyed-list.js';
 import * as places from './places.js';
+import {mayWriteAll} from './rights.js';
 
 /** The pause between polls: after the view has changed, while commits wait, and while none does. */
 const SOON_MILLIS = 1000;
@@ -35,6 +36,12 @@ const TICK_MILLIS = 250;
  * @type {Map<string, Row>}
  */
 const rows = new Map();
+
+/**
+ * Whether the user may confirm and take back a commit, by its id, where rules decide.
+ * @type {Map<string, boolean>}
+ */
+const decidable = new Map();
 
 /** @type {Page | null} */
 let page = null;
@@ -89,9 +96,21 @@ function learn(status, since) {
  */
 export function track(status) {
   learn(status, performance.now());
+  decidable.set(status.commit, true);
   draw();
   const section = element('section', deadlines);
   section?.scrollTo(0, section.scrollHeight); // its row is the last
+}
+
+/**
+ * Learns whether the user may decide a commit, which takes the right to write all that it has changed.
+ * @param {Deadline} status
+ */
+async function learnRight({commit, branch}) {
+  if (!page?.caller.has_rules || decidable.has(commit)) return;
+  /** @type {Partial<Changes> | null} */
+  const made = await ifFound(ask('GET', `/v1/commits/${commit}`));
+  if (page) decidable.set(commit, await mayWriteAll(page, made?.changes ?? [], branch));
 }
 
 async function poll() {
@@ -100,6 +119,7 @@ async function poll() {
   try {
     /** @type {{items: Deadline[]}} */
     const {items} = await ask('GET', '/v1/unconfirmed');
+    await Promise.all(items.map(learnRight));
     if (!page) return;
     for (const status of items) learn(status, began);
     for (const {status} of open().filter((row) => row.since < began)) {
@@ -151,6 +171,7 @@ export function forgetDeadlines() {
   clearInterval(ticker);
   [page, ticker, news] = [null, 0, ''];
   rows.clear();
+  decidable.clear();
   draw();
 }
 
@@ -223,7 +244,8 @@ function actions(status) {
       draw();
     })}`;
   }
-  if (!page?.canWrite() || state === 'CONFIRMING') return nothing;
+  const mayDecide = page?.caller.has_rules ? decidable.get(commit) : page?.caller.can_write;
+  if (!mayDecide || state === 'CONFIRMING') return nothing;
   return html`${state === 'WAITING' ? button('Confirm', 'main', () => decide(commit, '/v1/confirm')) : nothing}
   ${button('Take back', 'danger', () => decide(commit, '/v1/rollback'))}`;
 }
@@ -238,7 +260,7 @@ function line(row) {
       <b><bdi>${words}</bdi></b>
       <span class="which">
         <a href=${places.link(`/commit/${status.commit}`)}><bdi>${nameOf(status)}</bdi></a>
-        <span>by <bdi>${status.author}</bdi> on <bdi>${status.branch}</bdi></span>
+        <span>${status.author ? html`by <bdi>${status.author}</bdi>` : nothing} on <bdi>${status.branch}</bdi></span>
       </span>
       ${status.reconciler && status.state === 'WAITING' ? html`<span><bdi>${status.reconciler}</bdi> confirms it once it is applied.</span>` : nothing}
     </p>

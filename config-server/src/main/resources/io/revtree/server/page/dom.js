@@ -36,3 +36,20 @@ export const entered = (form, name) => String(new FormData(form).get(name)).trim
  * @param {string} text
  */
 export const report = (form, text) => element('output', form)?.replaceChildren(text);
+
+/**
+ * Copies a text. Without HTTPS, a browser has no clipboard for scripts, and copies only what is selected.
+ * @param {HTMLElement} button shows the success
+ * @param {HTMLElement} shown the element with the text
+ */
+export async function copy(button, shown = button) {
+  getSelection()?.selectAllChildren(shown);
+  const isCopied = await navigator.clipboard?.writeText(shown.textContent.trim()).then(
+    () => true,
+    () => false,
+  );
+  if (!isCopied && !document.execCommand('copy')) return;
+  getSelection()?.removeAllRanges();
+  button.classList.add('copied');
+  setTimeout(() => button.classList.remove('copied'), 1500);
+}

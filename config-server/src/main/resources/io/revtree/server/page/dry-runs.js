@@ -11,6 +11,7 @@ const TRIES = 3;
  * The user's input to a change.
  * @typedef {object} Input
  * @property {string} message the message of the commit, which checks can read
+ * @property {Passage} passage
  * @property {boolean} [ignoresRules] whether the commit is made in spite of the tree's rules; its dry runs show the violations
  * @property {Query} [deadline] the parameters by which the commit waits for a confirmation
  * @property {Map<string, Side>} chosen the sides that win the conflicts, by their ids
@@ -40,13 +41,14 @@ function post({url, body}, more, conflicts = [], sideOf = () => undefined) {
 /**
  * Returns the request of a change for the newest commit.
  * @param {PendingChange} change
- * @param {string} message
+ * @param {Input} input
  * @returns {Promise<Write & {head: string}>}
  */
-async function requestOf(change, message) {
+async function requestOf(change, {message, passage}) {
   const head = await newest();
   const {url, body} = await change.request(head);
-  return {url: withQuery(url, {message, onto: change.sides && head}), body, head};
+  const way = passage === 'direct' ? {} : {[passage]: 'true'};
+  return {url: withQuery(url, {message, onto: change.sides && head, ...way}), body, head};
 }
 
 /**
@@ -72,8 +74,8 @@ async function listsOf(request, conflicts) {
  * @returns {Promise<DryRun>}
  */
 async function dryRuns(change, input, tries = TRIES) {
-  const {message, chosen} = input;
-  const request = await requestOf(change, message);
+  const {chosen} = input;
+  const request = await requestOf(change, input);
   const open = await post(request, {dry_run: 'true'});
   const conflicts = withNodes(open.conflicts);
   if (!conflicts.length) return {conflicts, lists: [], stories: new Map(), result: open};
@@ -104,12 +106,12 @@ export const dryRun = (change, input) =>
  * @param {PendingChange} change
  * @param {Input} input
  * @param {DryRun} shown
- * @returns {Promise<Changes & {deadline?: Deadline}>}
+ * @returns {Promise<Outcome>}
  */
-export const commit = async (change, {message, chosen, ignoresRules, deadline}, {conflicts, result}) =>
+export const commit = async (change, input, {conflicts, result}) =>
   post(
-    await requestOf(change, message),
-    {expect: result?.change_id, ignore_rules: ignoresRules ? 'true' : null, ...deadline},
+    await requestOf(change, input),
+    {expect: result?.change_id, ignore_rules: input.ignoresRules ? 'true' : null, ...input.deadline},
     conflicts,
-    (id) => chosen.get(id),
+    (id) => input.chosen.get(id),
   );

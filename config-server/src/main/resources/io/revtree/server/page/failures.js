@@ -25,7 +25,23 @@ export const failure = (problem) => ({
         <p role="alert">${problem.message}</p>
         <p class="note">Trying again until it can. Nothing needs to be done here.</p>
       </div>`
-    : deadEnd('This cannot be shown', problem.message),
+    : deadEnd(problem.status === 403 ? 'You may not see this' : 'This cannot be shown', problem.message),
+});
+
+/**
+ * @param {Caller} caller
+ * @returns {View}
+ */
+export const withoutRights = ({name}) => ({
+  title: 'No rights',
+  content: html`<div class="panel blank">
+    <h1 tabindex="-1">You have no rights here yet</h1>
+    <p>
+      You are logged in as <b><bdi>${name}</bdi></b
+      >, but no rule of this server lets you read anything.
+    </p>
+    <p>Give this name to an admin, and reload the page once a rule has it.</p>
+  </div>`,
 });
 
 /** @type {ViewLoader} */

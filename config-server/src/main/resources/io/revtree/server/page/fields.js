@@ -8,6 +8,7 @@ import {isEqual, Pair} from './pairs.js';
 import {pointerOf} from './pointers.js';
 import {putBackButton, putBackFrom} from './put-back.js';
 import {targetLink} from './references.js';
+import {covers} from './rights.js';
 import {isSealed, revealable} from './secrets.js';
 import {editButton} from './value-editor.js';
 import {commitLink, differing, shown, text} from './values.js';
@@ -36,8 +37,8 @@ const setBy = ({commit, merge}) =>
 /** @type {(one: Source | undefined, other: Source | undefined) => boolean} */
 const isSame = (one, other) => one?.commit.id === other?.commit.id;
 
-/** @type {(page: Page, node: ShownNode, field: Field) => boolean} */
-const isWritable = (page, {now}, field) => !!now && !field.key && !field.access && page.canWrite();
+/** @type {(seen: Seen, node: ShownNode, field: Field) => boolean} */
+const isWritable = ({rights}, {now}, field) => !!now && !field.key && !field.access && covers(rights.write);
 
 /**
  * Shows the button that gives a whole field the value that this branch had before, or, in an earlier state, the value that
@@ -51,7 +52,7 @@ function putBackField(page, seen, node, field) {
   const {name} = field;
   const {values, now, origins} = node;
   const earlier = seen.at ? values : origins.fields.get(name)?.before;
-  if (!earlier || !now || !isWritable(page, node, field) || !differing(earlier, now).includes(name)) return nothing;
+  if (!earlier || !now || !isWritable(seen, node, field) || !differing(earlier, now).includes(name)) return nothing;
   const old = isSealed(earlier[name]) ? '' : text(earlier[name]);
   const run = () => edits.putBack(page, seen, now, field, earlier);
   return putBackButton(page, [name], run, old && old.length < 11 ? `Put back to ${old}` : undefined);
@@ -59,7 +60,7 @@ function putBackField(page, seen, node, field) {
 
 /** @type {(page: Page, seen: Seen, node: ShownNode, field: Field, steps: Step[]) => unknown} */
 const edit = (page, seen, node, field, steps) =>
-  !seen.at && isWritable(page, node, field) && node.values[field.name] !== undefined
+  !seen.at && isWritable(seen, node, field) && node.values[field.name] !== undefined
     ? editButton({page, seen, values: node.values, steps})
     : nothing;
 
@@ -117,7 +118,7 @@ function annotations(page, seen, node, field) {
     const isNamed = isTop || (!isPassage && !isSame(source, inherited(steps)));
     const parent = source && !isSame(source, created) ? arrival(source).parents[0] : undefined;
     const canPutBack =
-      parent && !seen.at && isWritable(page, node, field) && !isPassage && isSame(sources?.oldest, sources?.newest);
+      parent && !seen.at && isWritable(seen, node, field) && !isPassage && isSame(sources?.oldest, sources?.newest);
     const putBack = isTop
       ? seen.at || isSame(source, last)
         ? putBackField(page, seen, node, field)
@@ -185,7 +186,7 @@ export function fields(page, seen, node) {
                 <th>Field</th>
                 <th>Value</th>
                 <th>Set by</th>
-                <td class=${page.canWrite() ? 'do' : 'none'}></td>
+                <td class=${covers(seen.rights.write) ? 'do' : 'none'}></td>
               </tr>
             </thead>
             <tbody>

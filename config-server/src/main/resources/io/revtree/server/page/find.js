@@ -10,8 +10,8 @@ import {commitLink, text} from './values.js';
 
 const FIELDS = 5;
 
-/** The statuses that mean a wrong question. */
-const REFUSALS = [400, 404, 422];
+/** The statuses that mean a wrong question, or one about a hidden place. */
+const REFUSALS = [400, 403, 404, 422];
 
 /**
  * A search as the URL has it.

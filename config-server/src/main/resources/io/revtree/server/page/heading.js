@@ -3,6 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
 import * as edits from './edits.js';
 import * as places from './places.js';
+import {covers} from './rights.js';
 import {commitLink} from './values.js';
 
 /**
@@ -63,7 +64,7 @@ export function past(page, seen, isGone = false) {
   return at
     ? html`<div class="past" role="status">
         ${state(`${isGone ? 'This was removed later. ' : ''}This is the state`, at, commit)}
-        ${page.canWrite() ? html`<button @click=${page.action(restore)}>Make it like this</button>` : nothing}
+        ${covers(seen.rights.write) ? html`<button @click=${page.action(restore)}>Make it like this</button>` : nothing}
         <a class="button" href=${places.href(path)}>Show the newest</a>
       </div>`
     : nothing;

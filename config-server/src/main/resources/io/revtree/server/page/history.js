@@ -2,13 +2,14 @@
 import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, withQuery} from './api.js';
 import {changes} from './changes.js';
-import {entered, submitted} from './dom.js';
+import {copy, entered, submitted} from './dom.js';
 import {commitMarks, followArrivals} from './marks.js';
 import * as places from './places.js';
 import {putBackOf} from './put-back.js';
 import {commitStatus} from './reconcilers.js';
+import {mayWriteAll} from './rights.js';
 import {summary} from './steps.js';
-import {commitLink, exactTime, firstLine, time} from './values.js';
+import {commitLink, exactTime, firstLine, HIDDEN_COMMIT, isHidden, time} from './values.js';
 
 /** How many changes of each commit are read for its summary. */
 const CHANGES = 20;
@@ -21,22 +22,6 @@ const REQUESTS = 5;
 
 /** @typedef {{path: string, author: string, message: string, since: string, until: string}} LogFilter */
 /** @typedef {Commit & {changes: Change[]}} LogEntry */
-
-/**
- * Copies a text. Without HTTPS, a browser has no clipboard for scripts, and copies only what is selected.
- * @param {HTMLElement} shown the element with the text
- */
-async function copy(shown) {
-  getSelection()?.selectAllChildren(shown);
-  const isCopied = await navigator.clipboard?.writeText(shown.textContent.trim()).then(
-    () => true,
-    () => false,
-  );
-  if (!isCopied && !document.execCommand('copy')) return;
-  getSelection()?.removeAllRanges();
-  shown.classList.add('copied');
-  setTimeout(() => shown.classList.remove('copied'), 1500);
-}
 
 /**
  * Shows the first digits of a commit's id, which every command takes, as a button that copies them.
@@ -58,11 +43,21 @@ export async function commitView(page, url) {
   const commit = await get(`/v1/commits/${places.route(url).split('/')[2]}`);
   const title = firstLine(commit);
   const rest = commit.message.slice(title.length).trim();
+
+  const untitled = isHidden(commit)
+    ? HIDDEN_COMMIT
+    : page.caller.reads_all
+      ? 'A commit without a message'
+      : 'A commit without a message that you may read';
+  const [mayUndo, actionOf] = await Promise.all([
+    commit.changes && mayWriteAll(page, commit.changes),
+    putBackOf(page, commit),
+  ]);
   const undo = () =>
     page.preview({
       title: 'Undo this commit',
       action: 'Undo',
-      message: `Revert "${title}"`,
+      message: title ? `Revert "${title}"` : `Revert ${places.revision(commit.id)}`,
       sides: ['what is there', 'what was before'],
       request: () => ({url: withQuery('/v1/revert', {rev: commit.id})}),
     });
@@ -72,27 +67,29 @@ export async function commitView(page, url) {
         <a href=${places.link('/log')}>history</a> <span>/</span> <b>${commit.id.slice(0, 12)}</b>
       </p>
       <div class="head">
-        <h1 tabindex="-1"><bdi>${title || 'A commit without a message'}</bdi></h1>
+        <h1 tabindex="-1"><bdi>${title || untitled}</bdi></h1>
         <div class="actions">
-          ${page.canWrite() && commit.changes ? html`<button @click=${page.action(undo)}>Undo it</button>` : nothing}
+          ${mayUndo ? html`<button @click=${page.action(undo)}>Undo it</button>` : nothing}
           <a class="button" href=${places.href('/', commit.id)}>The tree then</a>
         </div>
       </div>
       <p>
-        <b>${commit.author}</b> ${time(commit.time)}
-        <span class="note">${exactTime(commit.time)}</span> ${commitId(commit)}
+        ${isHidden(commit) ? nothing : html`<b>${commit.author}</b> ${time(commit.time)} <span class="note">${exactTime(commit.time)}</span>`}
+        ${commitId(commit)}
       </p>
       ${rest ? html`<p class="value">${rest}</p>` : nothing} ${await commitStatus(commit)}
       ${
-        commit.changes
-          ? changes(commit.changes, commit.change_count, {actionOf: putBackOf(page, commit)})
-          : html`<p class="panel empty">
-              ${
-                commit.parents.length
-                  ? 'The commit before this one was pruned, so the changes are not known.'
-                  : 'This is the first commit: it created the tree.'
-              }
-            </p>`
+        isHidden(commit)
+          ? html`<p class="panel empty">Its author, its message and its changes are hidden from you.</p>`
+          : commit.changes
+            ? changes(commit.changes, commit.change_count, {actionOf})
+            : html`<p class="panel empty">
+                ${
+                  commit.parents.length
+                    ? 'The commit before this one was pruned, so the changes are not known.'
+                    : 'This is the first commit: it created the tree.'
+                }
+              </p>`
       }`,
   };
 }
@@ -112,7 +109,7 @@ export async function logView(page, url) {
   const isFiltered = Object.values({...filter, path: ''}).some(Boolean);
   const {commits, next, problem} = await search(at, filter).catch((caught) => {
     const {status, message} = asProblem(caught);
-    if (![400, 404].includes(status) || !(isFiltered || path)) throw caught;
+    if (![400, 403, 404].includes(status) || !(isFiltered || path)) throw caught;
     return {commits: [], next: '', problem: message};
   });
   const arrivals = await followArrivals(page.branch, commits);

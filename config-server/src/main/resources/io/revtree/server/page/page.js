@@ -9,18 +9,22 @@ import {compareView} from './compare.js';
 import {controls, mayLeave} from './controls.js';
 import {deadlines, followDeadlines, forgetDeadlines} from './deadlines.js';
 import {element, elements, entered, submitted} from './dom.js';
-import {failure, unknownView} from './failures.js';
+import {failure, unknownView, withoutRights} from './failures.js';
 import {findView} from './find.js';
 import {commitView, logView} from './history.js';
 import {listenToKeys, showKeys} from './keys.js';
 import {live} from './live.js';
 import {loginForm} from './login.js';
 import {preview} from './preview.js';
+import {countProposals, proposalsLink, proposalsView, stopCounting} from './proposals.js';
 import {reconcilersLink, reconcilersView, warnings} from './reconcilers.js';
 import {refsView} from './refs.js';
+import {reviewView} from './review.js';
+import {forgetRights} from './rights.js';
 import {parseSearch, patternOf} from './search-text.js';
 import {refuseSecretSearch} from './secrets.js';
 import {pollSoon, startPolling, stopPolling} from './status.js';
+import {forgetStates} from './steps.js';
 import {openSwitcher} from './switcher.js';
 import {announce, toasts} from './toast.js';
 import {treeView} from './tree.js';
@@ -37,21 +41,28 @@ const VIEWS = new Map(
     branches: refsView,
     violations: checkView,
     reconcilers: reconcilersView,
+    proposals: (page, url, isUpdate) =>
+      (places.route(url).split('/')[2] ? reviewView : proposalsView)(page, url, isUpdate),
   }),
 );
 
 const SLOW_MILLIS = 400;
+
+/** The time for which live updates of a view rely on the rights that it has read. */
+const RIGHTS_MILLIS = 10_000;
+
 const AWAY = 'This may be out of date';
 
 /** @type {Caller | null} */
 let caller = null;
+let callerReadAt = 0;
 let turn = 0;
 let isLoading = false;
 let notice = '';
 
 /**
  * The divergence of a branch other than the server's own.
- * @type {Divergence | null}
+ * @type {import('./branch-bar.js').BranchStanding | null}
  */
 let divergence = null;
 
@@ -72,7 +83,7 @@ const page = {
   get branch() {
     return BRANCH || (caller?.branch ?? '');
   },
-  canWrite: () => page.caller.role !== 'read',
+
   async go(url, {discards = false} = {}) {
     if ((new URL(url, location.href).searchParams.get('branch') ?? '') !== BRANCH) return location.assign(url);
     if (!discards && !shown?.isLeft && !mayLeave()) return;
@@ -125,17 +136,23 @@ async function show({isUpdate = false, scroll} = {}) {
   let next;
   const slow = setTimeout(() => document.body.classList.add('busy'), SLOW_MILLIS);
   try {
-    caller ??= await get('/v1/caller');
-    startPolling(update);
-    followDeadlines(page, update);
+    await readCaller(isUpdate);
+    const {has_rights} = page.caller;
+    if (has_rights) {
+      startPolling(update);
+      followDeadlines(page, update);
+      if (!isUpdate || places.route(url).startsWith('/proposals')) countProposals(draw);
+    }
     if (!shown) {
       shown = {url}; // the bar at the top, while the rest is read
       draw();
     }
-    const isOtherBranch = page.branch !== page.caller.branch;
+    const isOtherBranch = has_rights && page.branch !== page.caller.branch;
     if (isOtherBranch) divergence = await divergenceOf(page);
-    next =
-      drafts.viewOf(entry) ?? (isOtherBranch && !divergence ? missingBranch(page) : await load(page, url, isUpdate));
+    next = !has_rights
+      ? withoutRights(page.caller)
+      : (drafts.viewOf(entry) ??
+        (isOtherBranch && !divergence ? missingBranch(page) : await load(page, url, isUpdate)));
   } catch (caught) {
     const problem = asProblem(caught);
     if (mine !== turn) return;
@@ -177,11 +194,24 @@ async function show({isUpdate = false, scroll} = {}) {
   next.start?.(viewWork.signal);
 }
 
+/**
+ * Reads who the user is. Under a policy, it is read again with all rights, since the rules can change.
+ * @param {boolean} isUpdate
+ */
+async function readCaller(isUpdate) {
+  if (caller && (!caller.has_policy || (isUpdate && performance.now() < callerReadAt + RIGHTS_MILLIS))) return;
+  caller = await get('/v1/caller');
+  callerReadAt = performance.now();
+  forgetRights();
+  forgetStates();
+}
+
 function askForLogin() {
   shown = null;
   viewWork.abort();
   updates.watch('');
   stopPolling();
+  stopCounting();
   forgetDeadlines();
   render(
     loginForm(() => {
@@ -225,7 +255,7 @@ function frame(url, content) {
         aria-haspopup="dialog"
         aria-label="Branch: ${page.branch}"
         title="Switch the branch"
-        ?disabled=${!caller}
+        ?disabled=${!caller?.has_rights}
         @click=${() => openSwitcher(page)}
       >
         <svg viewBox="0 0 16 16" aria-hidden="true">
@@ -238,7 +268,7 @@ function frame(url, content) {
       </button>
       <nav aria-label="Main">
         ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
-        ${reconcilersLink(page, url)}
+        ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
       </nav>
       <form role="search" @submit=${(/** @type {Event} */ event) => search(url, entered(submitted(event), 'text'))}>
         <input
@@ -271,7 +301,7 @@ function frame(url, content) {
               >`
         }
         <span title=${caller ? `Role: ${caller.role}` : nothing}
-          >${caller?.name}${caller?.role === 'read' ? ' · read only' : ''}</span
+          >${caller?.name}${caller?.has_rights && !caller.can_write ? ' · read only' : ''}</span
         >
         ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
       >

@@ -7,11 +7,15 @@ import {deadlineChoice} from './deadline-choice.js';
 import {track} from './deadlines.js';
 import {element, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
+import * as places from './places.js';
+import {passageChoice} from './protection.js';
 import {removalExtent} from './removal.js';
+import {covers} from './rights.js';
 import {firstLine, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
 const OVERTAKEN = 'Somebody changed this in the meantime. Above is what would change now.';
+const NEWLY_PROTECTED = 'Nothing was committed, because this path has become protected. You can propose the change.';
 const MESSAGE_MAX = 200;
 
 /** @param {Commit} undone */
@@ -23,21 +27,36 @@ const takenBack = (undone) =>
 
 /**
  * Shows a change, and commits it if the user wants it. If others alter it meanwhile, the user sees the new change and
- * decides again. Resolves to the commit, or to null if there is none.
+ * decides again. A change of a protected path is proposed instead. The page then shows the proposal. Resolves to the commit, or to null if the branch has got none.
  * @param {Page} page
  * @param {PendingChange} change
- * @returns {Promise<Changes | null>}
+ * @returns {Promise<Outcome | null>}
  */
 export async function preview(page, change) {
   const suggested = change.message.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX);
   /** @type {Map<string, Side>} */
   const chosen = new Map();
-  let shown = await dryRun(change, {message: suggested, chosen});
+  /** @type {Passage} */
+  let passage = change.seen && covers(change.seen.rights.protect) ? 'propose' : 'direct';
+  /**
+   * Makes the dry run, and repeats it as a proposal if it meets a protection that was not foreseen.
+   * @param {Omit<import('./dry-runs.js').Input, 'passage'>} given
+   */
+  const tryOut = async (given) => {
+    try {
+      return await dryRun(change, {...given, passage});
+    } catch (problem) {
+      if (asProblem(problem).reason !== 'PROTECTED') throw problem;
+      passage = 'propose';
+      return dryRun(change, {...given, passage});
+    }
+  };
+  let shown = await tryOut({message: suggested, chosen});
   let refreshes = 0;
   let waiting = 0;
   let fault = '';
   let ignoresRules = false;
-  /** @type {Changes | null} */
+  /** @type {Outcome | null} */
   let made = null;
 
   const dialog = document.createElement('dialog');
@@ -49,17 +68,19 @@ export async function preview(page, change) {
   const input = () => ({
     message: messageField().value.trim(),
     chosen: new Map(chosen),
+    passage,
     ignoresRules,
     deadline: deadline.parameters(),
   });
   const hasViolations = () => !!shown.result?.violation_count;
   const isRefused = () => hasViolations() && !ignoresRules;
-  const mayIgnoreRules = page.caller.role === 'admin' && (!change.seen || change.seen.place.rules);
+  const mayIgnoreRules = () =>
+    passage !== 'propose' && page.caller.role === 'admin' && (!change.seen || change.seen.place.rules);
 
   /** Repeats the dry run. Outdated answers are ignored. */
   const refresh = async () => {
     const mine = ++refreshes;
-    const next = await dryRun(change, input());
+    const next = await tryOut(input());
     if (mine !== refreshes) return;
     ignoresRules &&= next.result?.change_id === shown.result?.change_id; // the consent is for one change
     shown = next;
@@ -75,8 +96,10 @@ export async function preview(page, change) {
     } catch (caught) {
       const problem = asProblem(caught);
       if (problem.isPassing) throw problem;
+      if (problem.reason === 'PROTECTED') passage = 'propose';
       await refresh();
-      if (problem.status === 409 || shown.result?.change_id !== id) fault = OVERTAKEN;
+      if (problem.reason === 'PROTECTED') fault = NEWLY_PROTECTED;
+      else if (problem.status === 409 || shown.result?.change_id !== id) fault = OVERTAKEN;
       else if (!isRefused()) throw problem;
     }
   };
@@ -109,6 +132,11 @@ export async function preview(page, change) {
     ignoresRules = target.checked;
     draw();
   };
+  /** @param {Passage} next */
+  const choosePassage = (next) => {
+    [passage, ignoresRules] = [next, false];
+    draw();
+  };
   const ignoreBox = () =>
     html`<label class="ignore">
       <input type="checkbox" name="ignore_rules" .checked=${ignoresRules} @change=${consent} />
@@ -118,6 +146,8 @@ export async function preview(page, change) {
   const view = () => {
     const {result, conflicts} = shown;
     const canCommit = result?.change_id && result.change_count && !isRefused();
+    const action = {direct: change.action, propose: 'Propose change', override: 'Override and commit'}[passage];
+    const isDanger = passage === 'override' || (change.isRemoval && passage === 'direct');
     return html`<form @submit=${submit}>
       <h1 id="preview-title">${change.title}</h1>
       <div class="plan">
@@ -133,16 +163,18 @@ export async function preview(page, change) {
       </div>
       <div class="decision">
         <label>Why? <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
-        ${deadline.view()} ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+        ${deadline.view()} ${passageChoice(page, passage, choosePassage)}
+        ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
-        ${hasViolations() && mayIgnoreRules ? ignoreBox() : nothing}
+        ${hasViolations() && mayIgnoreRules() ? ignoreBox() : nothing}
         <footer>
           <span
-            >Commits to <b><bdi>${page.branch}</bdi></b> as <b>${page.caller.name}</b>.</span
+            >${passage === 'propose' ? 'Proposes it for' : 'Commits to'} <b><bdi>${page.branch}</bdi></b> as
+            <b>${page.caller.name}</b>.</span
           >
           <button type="button" @click=${() => dialog.close()}>Cancel</button>
           ${isRefused() ? html`<button>Check again</button>` : nothing}
-          <button class="main ${change.isRemoval ? 'danger' : ''}" ?disabled=${!canCommit}>${change.action}</button>
+          <button class="main ${isDanger ? 'danger' : ''}" ?disabled=${!canCommit}>${action}</button>
         </footer>
       </div>
     </form>`;
@@ -156,6 +188,11 @@ export async function preview(page, change) {
     dialog.addEventListener('close', resolve, {once: true});
   });
   dialog.remove();
+  const {proposal} = /** @type {Partial<Outcome>} */ (made ?? {});
+  if (proposal) {
+    await page.go(places.link(`/proposals/${proposal.id}`), {discards: true});
+    return null;
+  }
   if (made) {
     // The focus has returned to the button, which means the opposite as soon as a live change or this reload is drawn.
     const focusHeading = () => element('main h1')?.focus({preventScroll: true});

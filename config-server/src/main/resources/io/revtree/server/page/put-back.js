@@ -1,6 +1,6 @@
 // Putting one part of a nested value back. Elements may have come, gone or moved since, so the part is followed through the
 // difference between the two states, and nothing else changes.
-import {html} from './lit/lit-html.js';
+import {html, nothing} from './lit/lit-html.js';
 import {get, newest, Problem} from './api.js';
 import {tagsOf} from './bases.js';
 import {pairOf} from './changes.js';
@@ -10,6 +10,7 @@ import {isEqual, Pair} from './pairs.js';
 import * as places from './places.js';
 import {fieldPathOf, label, member, shortLabel, withValue} from './pointers.js';
 import {hasShifted} from './positions.js';
+import {covers, rightsAt, rightsAtEach} from './rights.js';
 import {stateAt} from './steps.js';
 
 /**
@@ -179,7 +180,7 @@ async function takeBack(page, commit, change, part) {
     return preview({op: 'put', path, field: fieldPathOf(steps), value: part.before}, path);
   /** @type {Place} */
   const place = await get('/v1/schema', {path, at: head});
-  const seen = {place, at: '', commit: null, head, tags: await tagsOf(place, head)};
+  const seen = {place, at: '', commit: null, head, rights: await rightsAt(page, path), tags: await tagsOf(place, head)};
   return edits.edit(page, seen, since.after, {[name]: values[name]}, texts(steps, path));
 }
 
@@ -191,12 +192,18 @@ function verbOf({before, after, steps, isMoved}) {
 }
 
 /**
- * Returns the buttons for the differences of a commit; undefined for a user who cannot write.
+ * Returns the buttons for those differences of a commit whose nodes the user may write; undefined if there are none.
  * @param {Page} page
- * @param {Commit} commit
- * @returns {((change: Change, part: Pair) => unknown) | undefined}
+ * @param {Commit & Partial<Changes>} commit
+ * @returns {Promise<((change: Change, part: Pair) => unknown) | undefined>}
  */
-export const putBackOf = (page, commit) =>
-  page.canWrite()
-    ? (change, part) => putBackButton(page, part.steps, () => takeBack(page, commit, change, part), verbOf(part))
-    : undefined;
+export async function putBackOf(page, commit) {
+  const paths = (commit.changes ?? []).map(({path}) => path);
+  const rightsOf = await rightsAtEach(page, paths);
+  const writable = new Set(paths.filter((path) => covers(rightsOf(path).write)));
+  if (!writable.size) return undefined;
+  return (change, part) =>
+    writable.has(change.path)
+      ? putBackButton(page, part.steps, () => takeBack(page, commit, change, part), verbOf(part))
+      : nothing;
+}

@@ -4,11 +4,14 @@ import {get, ifFound} from './api.js';
 import './keyed-list.js';
 import {arrivalsOf, followArrivals, mark, number, progress, span, tally} from './marks.js';
 import * as places from './places.js';
+import {covers, rightsAtEach} from './rights.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
 
 /** How many targets of one reconciler the view shows at a time. */
 const TARGETS = 50;
+
+/** @typedef {Items<TargetStatus & {mayRetry: boolean}>} Pending the targets that are not applied */
 
 /**
  * Shows the link to the view with the most urgent news of the page's branch; nothing in a tree without reconcilers.
@@ -95,18 +98,18 @@ const keyed = (templates, style) =>
 /**
  * @param {Page} page
  * @param {Reconciler} reconciler
- * @param {Items<TargetStatus> | null | undefined} pending
+ * @param {Pending | null | undefined} pending
  * @param {string} after the path behind which the targets begin
  */
 function targetList(page, {name, branch}, pending, after) {
   const items = pending?.items ?? [];
   const onBranch = {branch: branch === page.caller.branch ? '' : branch};
-  /** @param {TargetStatus} target */
+  /** @param {Pending['items'][number]} target */
   const line = (target) =>
     html`<p class="summary">
         ${mark(target.state)}
         <a class="item" href=${places.href(target.path, '', onBranch)}><bdi>${target.path}</bdi></a>
-        ${facts(name, target)} ${retryButton(page, name, target)}
+        ${facts(name, target)} ${target.mayRetry ? retryButton(page, name, target) : nothing}
       </p>
       ${lastError(target)}`;
   const next = places.link('/reconcilers', {name, after: items.at(-1)?.path});
@@ -131,9 +134,10 @@ function targetList(page, {name, branch}, pending, after) {
 /**
  * @param {Page} page
  * @param {Reconciler} reconciler
- * @param {unknown} targets
+ * @param {Pending | null | undefined} pending
+ * @param {string} after
  */
-function card(page, reconciler, targets) {
+function card(page, reconciler, pending, after) {
   const {name, pattern, branch, instance, last_seen, paused, problem, failing, drifted, oldest_due} = reconciler;
   return html`<section class="panel reconciler" aria-label=${name}>
     <div class="head">
@@ -145,7 +149,7 @@ function card(page, reconciler, targets) {
       >
       <div class="actions">
         ${
-          page.canWrite() && failing + drifted
+          failing + drifted && pending?.items.some(({mayRetry}) => mayRetry)
             ? html`<button @click=${operate(page, name, 'retry', {all: 'true'})}>
                 Retry all ${drifted ? (failing ? 'failing and drifted' : 'drifted') : 'failing'}
               </button>`
@@ -176,7 +180,7 @@ function card(page, reconciler, targets) {
       ${problem ? nothing : tally(reconciler)}
       ${oldest_due ? html`<span class="facts">the oldest is due for ${span(oldest_due)}</span>` : nothing}
     </p>
-    ${targets}
+    ${targetList(page, reconciler, pending, after)}
   </section>`;
 }
 
@@ -184,11 +188,20 @@ function card(page, reconciler, targets) {
 export async function reconcilersView(page, url) {
   const [only, after] = ['name', 'after'].map((name) => url.searchParams.get(name) ?? '');
   const chosen = () => status.reconcilers.filter(({name}) => !only || name === only);
-  /** @type {(reconciler: Reconciler) => Promise<[string, Items<TargetStatus> | null]>} */
-  const pending = async ({name, arrived}) => [
-    name,
-    arrived ? null : await ifFound(get(`${routeOf(name)}/targets`, {pending: 'true', after, limit: TARGETS})),
-  ];
+  /** @type {(reconciler: Reconciler) => Promise<[string, Pending | null]>} */
+  const pending = async ({name, branch, arrived}) => {
+    /** @type {Items<TargetStatus> | null} */
+    const found = arrived
+      ? null
+      : await ifFound(get(`${routeOf(name)}/targets`, {pending: 'true', after, limit: TARGETS}));
+    if (!found) return [name, null];
+    const rightsOf = await rightsAtEach(
+      page,
+      found.items.map(({path}) => path),
+      branch,
+    );
+    return [name, {...found, items: found.items.map((one) => ({...one, mayRetry: covers(rightsOf(one.path).write)}))}];
+  };
   await poll();
   const feed = await follow(
     null,
@@ -204,10 +217,10 @@ export async function reconcilersView(page, url) {
               <p>A reconciler brings nodes to their devices; <code>revtree reconcile</code> starts one.</p>`
       }
     </div>`;
-  /** @param {Map<string, Items<TargetStatus> | null>} targets */
+  /** @param {Map<string, Pending | null>} targets */
   const cards = (targets) =>
     keyed(
-      chosen().map((one) => [one.name, card(page, one, targetList(page, one, targets.get(one.name), after))]),
+      chosen().map((one) => [one.name, card(page, one, targets.get(one.name), after)]),
       'reconcilers',
     );
   return {

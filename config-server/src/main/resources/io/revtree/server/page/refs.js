@@ -4,6 +4,7 @@ import {asProblem, get, Problem, send, withQuery} from './api.js';
 import {divergences, standing} from './divergence.js';
 import {entered, report, submitted} from './dom.js';
 import * as places from './places.js';
+import {branchRights} from './rights.js';
 import {commitLink} from './values.js';
 
 /** @typedef {'branches' | 'tags'} Kind */
@@ -69,7 +70,14 @@ export async function refsView(page, url) {
   ]);
   const pinned = Object.entries({[base]: baseHead, [branch]: head}).filter(([name]) => name.startsWith(begins));
   const branches = {...Object.fromEntries(pinned), ...listed};
-  const standings = await divergences(branches, baseHead.id);
+  /** @type {(name: string) => Promise<[string, boolean]>} */
+  const managed = async (name) => [name, (await branchRights(page, name)).may_manage_branch];
+  const [standings, rights, deletable] = await Promise.all([
+    divergences(branches, baseHead.id),
+    branchRights(page),
+    Promise.all(Object.keys(branches).map(managed)).then((all) => new Map(all)),
+  ]);
+  const {can_write, has_rules} = page.caller;
   /** @param {Record<string, Commit>} all */
   const hasMore = (all) => Object.keys(all).length > ROWS;
   /** @param {Event} event */
@@ -140,9 +148,9 @@ export async function refsView(page, url) {
       ${commitLink(commit)}
       <span class="do">
         ${isDone ? nothing : comparison(name, isBranch)}
-        ${isBranch && !isDone && page.canWrite() ? mergeButton(name) : nothing}
+        ${isBranch && !isDone && rights.may_write_branch ? mergeButton(name) : nothing}
         ${
-          isShown || isBase || !page.canWrite()
+          isShown || isBase || !(isBranch ? deletable.get(name) : can_write && !has_rules)
             ? nothing
             : html`<button class="small danger" aria-label="Delete ${name}" @click=${remove(kind, name, commit)}>
                 Delete
@@ -161,7 +169,7 @@ export async function refsView(page, url) {
         ${hasMore(all) ? html`<p class="empty">These are the first ${ROWS} ${kind}. Find the others by how their names begin.</p>` : nothing}
       </div>
       ${
-        page.canWrite()
+        (kind === 'tags' ? rights.may_tag : can_write)
           ? html`<form class="pager" @submit=${create(kind)}>
               <label>New ${one} <input name="ref" required autocomplete="off" /></label>
               <button>Create from ${branch}</button> <output role="alert"></output>
@@ -177,7 +185,7 @@ export async function refsView(page, url) {
       const name = url.searchParams.get('merge');
       if (!name) return;
       history.replaceState(history.state, '', places.link('/branches', {begins}));
-      if (page.canWrite()) page.action(() => merge(page, name))();
+      if (rights.may_write_branch) page.action(() => merge(page, name))();
     },
     content: html`<div class="head"><h1 tabindex="-1">Branches</h1></div>
       ${begins || hasMore(branches) || hasMore(tags) ? search : nothing} ${list('branches', 'branch', branches)}

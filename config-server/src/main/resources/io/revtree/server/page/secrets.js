@@ -3,6 +3,7 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, get, Problem} from './api.js';
 import {element} from './dom.js';
 import {fieldPathOf, label} from './pointers.js';
+import {covers} from './rights.js';
 
 /** The beginning of a sealed text, and that of its base64, which is the JSON of a bytes field. */
 const PREFIX = 'revtree:sealed:';
@@ -60,7 +61,7 @@ export async function refuseSecretSearch(pattern, where, at) {
       await get('/v1/find', {pattern, where: condition, at, dry_run: 'true'});
       return '';
     } catch (problem) {
-      if (![400, 404, 422].includes(asProblem(problem).status)) throw problem;
+      if (![400, 403, 404, 422].includes(asProblem(problem).status)) throw problem;
       return asProblem(problem).message;
     }
   };
@@ -87,8 +88,8 @@ export async function refuseSecretSearch(pattern, where, at) {
  * Shows a sealed value of a node, with the button that reveals it if the user may.
  * @type {(page: Page, seen: Seen, steps: Step[], sealed: string) => unknown}
  */
-export const revealable = ({caller}, {place, at, commit, head}, steps, sealed) =>
-  caller.can_reveal
+export const revealable = ({caller}, {place, at, commit, head, rights}, steps, sealed) =>
+  caller.can_reveal && covers(rights.reveal)
     ? html`<secret-value .stored=${{sealed, path: place.path, at: commit?.id ?? (at || head), steps}}></secret-value>`
     : badge;
 

@@ -24,6 +24,9 @@ const STEPS = 6;
  */
 const states = new Map();
 
+/** Drops the states, because the part of them that the user may read can change. */
+export const forgetStates = () => states.clear();
+
 /**
  * Returns the fields of a node at a commit, or null if it does not exist there.
  * @param {string} path

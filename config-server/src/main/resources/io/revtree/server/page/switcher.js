@@ -5,6 +5,7 @@ import {divergences, standing} from './divergence.js';
 import {element, elements, submitted} from './dom.js';
 import * as places from './places.js';
 import {createRef} from './refs.js';
+import {branchRights} from './rights.js';
 
 const ROWS = 10;
 
@@ -41,6 +42,7 @@ async function branchesWith(page, begins) {
     begins,
     names: names.slice(0, ROWS),
     hasMore: names.length > ROWS,
+    mayCreate: !!begins && (await branchRights(page, begins)).may_manage_branch,
     standings: await divergences({...current, ...found}, base),
   };
 }
@@ -120,12 +122,12 @@ export function openSwitcher(page) {
       </button>
     </li>`;
   const view = () => {
-    const {begins = '', names = [], hasMore = false} = shown ?? {};
+    const {begins = '', names = [], hasMore = false, mayCreate = false} = shown ?? {};
     const isNew = begins && !names.includes(begins);
     return html`<form @submit=${chooseFirst} @keydown=${move}>
       <input
         aria-label="Name of a branch"
-        placeholder=${page.canWrite() ? 'Find or create a branch …' : 'Find a branch …'}
+        placeholder=${page.caller.can_write ? 'Find or create a branch …' : 'Find a branch …'}
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
@@ -133,9 +135,9 @@ export function openSwitcher(page) {
       />
       ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
       <ul class="bare">
-        ${names.map(row)} ${isNew && page.canWrite() ? creation(begins) : nothing}
+        ${names.map(row)} ${isNew && mayCreate ? creation(begins) : nothing}
       </ul>
-      ${isNew && !names.length && !page.canWrite() ? html`<p class="empty">No branch begins like this.</p>` : nothing}
+      ${isNew && !names.length && !mayCreate ? html`<p class="empty">No branch begins like this.</p>` : nothing}
       ${hasMore ? html`<p class="empty">There are more. Type the beginning of a name.</p>` : nothing}
       <footer>
         <a href=${places.link('/branches')}>All branches and tags</a>

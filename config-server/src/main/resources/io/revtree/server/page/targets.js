@@ -4,13 +4,14 @@ import {get, ifFound, send, withQuery} from './api.js';
 import {changes} from './changes.js';
 import {mark, number, readMarks, secondsUntil, span, tally} from './marks.js';
 import * as places from './places.js';
+import {covers, rightsAt} from './rights.js';
 import {follow, poll, routeOf, showFeed, status} from './status.js';
 import {time} from './values.js';
 
 const CHANGES_MAX = 20;
 const READS_MAX = 20;
 
-/** @typedef {import('./marks.js').NamedMark & {details?: UnsentTarget | null}} PlaceStatus */
+/** @typedef {import('./marks.js').NamedMark & {details?: UnsentTarget | null, mayRetry?: boolean}} PlaceStatus */
 
 /**
  * Returns the handler of a button that operates a reconciler.
@@ -36,7 +37,7 @@ export const reconcilerLink = (name) => html`<a class="name" href=${places.link(
  */
 export function retryButton(page, name, {path, state, error}) {
   // The button of a failing target stays during each call, so that it keeps the focus.
-  if (!page.canWrite() || (!error && (state === 'DUE' || state === 'RUNNING'))) return nothing;
+  if (!error && (state === 'DUE' || state === 'RUNNING')) return nothing;
   const text = state === 'APPLIED' ? 'Send again' : 'Retry';
   return html`<button class="small" aria-label="${text} ${path}" @click=${operate(page, name, 'retry', {path})}>
     ${text}
@@ -143,7 +144,7 @@ function panel(page, place) {
             >`
       }
       ${isApplied ? html`<span class="facts">${lastSuccess(details)}</span>` : facts(reconciler, details)}
-      ${retryButton(page, reconciler, details)}
+      ${place.mayRetry ? retryButton(page, reconciler, details) : nothing}
     </p>
     ${lastError(details)} ${isApplied ? nothing : unsent(details)}
   </section>`;
@@ -166,7 +167,7 @@ export async function placeStatus(page, {place: {path}, at}) {
     // The folds of a difference belong to its objects.
     const same = earlier.find((one) => one.reconciler === place.reconciler)?.details?.changes;
     if (details && same && JSON.stringify(same) === JSON.stringify(details.changes)) details.changes = same;
-    return {...place, details};
+    return {...place, details, mayRetry: covers((await rightsAt(page, place.target)).write)};
   };
   /** @param {PlaceStatus[]} earlier */
   const read = async (earlier = []) =>

@@ -70,7 +70,7 @@ export async function hints(lists, at) {
   const examples = [];
   for (const path of lists.slice(0, 3)) {
     /** @type {Items<ChildItem>} */
-    const {items} = await get('/v1/tree', {path, at, limit: 1, etag: 'false'});
+    const {items} = (await ifFound(get('/v1/tree', {path, at, limit: 1, etag: 'false'}))) ?? {items: []};
     const key = items.length ? places.name(items[0].key) : '';
     const leaves = [...leavesOf(items[0]?.value ?? {})].filter(
       ([, value]) => value !== key && /^[\w.:-]{2,24}$/.test(String(value)),

@@ -12,8 +12,10 @@ import {commitAt, crumbs, past} from './heading.js';
 import {childMarks, followChildren} from './marks.js';
 import {originsOf} from './origins.js';
 import {hasShifted} from './positions.js';
+import {protectionNote} from './protection.js';
 import {referencesOf, referrers} from './references.js';
 import {renameForm} from './rename.js';
+import {covers, mayAdd, mayWriteAll, rightsAt, rightsAtEach} from './rights.js';
 import {isSealed} from './secrets.js';
 import {pairsOf, stateAt, steps} from './steps.js';
 import {placeStatus} from './targets.js';
@@ -28,9 +30,14 @@ let last = {path: '', values: {}};
 export async function treeView(page, url, isUpdate) {
   const path = places.placeOf(url);
   const at = url.searchParams.get('at') ?? '';
-  const [place, commit, head] = await Promise.all([get('/v1/schema', {path, at}), commitAt(at), newest()]);
+  const [place, commit, head, rights] = await Promise.all([
+    get('/v1/schema', {path, at}),
+    commitAt(at),
+    newest(),
+    rightsAt(page, path),
+  ]);
   /** @type {Seen} */
-  const seen = {place, at, commit, head, tags: page.canWrite() ? await tagsOf(place, head) : null};
+  const seen = {place, at, commit, head, rights, tags: rights.write === 'none' ? null : await tagsOf(place, head)};
   return {
     title: places.title(path),
     pattern: at ? '' : places.child(path, place.container ? '*' : '**'),
@@ -49,9 +56,9 @@ export async function treeView(page, url, isUpdate) {
  * @param {boolean} isUpdate
  */
 async function node(page, url, seen, isUpdate) {
-  const {place, at, commit, head} = seen;
+  const {place, at, commit, head, rights} = seen;
   const {path} = place;
-  /** @type {[Values | null, Values | null, Awaited<ReturnType<typeof originsOf>>, Log]} */
+  /** @type {[Values | null, Values | null, Awaited<ReturnType<typeof originsOf>>, Log<Commit & Partial<Changes>>]} */
   const [now, then, origins, log] = await Promise.all([
     stateAt(path, head),
     at ? ifFound(get('/v1/tree', {path, at})) : null,
@@ -60,13 +67,18 @@ async function node(page, url, seen, isUpdate) {
   ]);
   const values = at ? then : now;
   if (!values) return null;
+  /** @param {{name: string}} child */
+  const pathOf = ({name}) => places.child(path, name);
+  const rightsOf = rights.read === 'all' ? () => rights : await rightsAtEach(page, place.children.map(pathOf));
+  const inside = place.children.filter((child) => rightsOf(pathOf(child)).read !== 'none');
+  const filled = inside.filter((child) => child.count || child.set);
   const [pairs, status, marks] = await Promise.all([
     pairsOf(place, log.commits),
     placeStatus(page, seen),
     followChildren(
       page,
       seen,
-      place.children.filter((child) => child.count || child.set).map((child) => child.name),
+      filled.map((child) => child.name),
     ),
   ]);
 
@@ -74,14 +86,20 @@ async function node(page, url, seen, isUpdate) {
   const previous = isUpdate && last.path === path ? last.values : null;
   last = {path, values};
   const editable = place.fields.filter((field) => !field.key && !field.access);
-  const canRename = !at && !!place.key && place.in_container && page.canWrite();
+  const canEdit = !at && covers(rights.write);
+  const canRemove = canEdit && place.in_container && (rights.write === 'all' || !filled.length);
+  const canRename = canRemove && !!place.key && (await mayAdd(page, places.above(path), place.key));
   const isRenamed = canRename && url.searchParams.has('rename');
-  const isEdited = isRenamed || (!at && url.searchParams.has('edit') && page.canWrite());
+  const isEdited = isRenamed || (canEdit && url.searchParams.has('edit'));
   const references = referencesOf(seen);
   const isPosition = place.in_container && !place.fields.some((field) => field.key);
   const [latest] = log.commits;
   const earlier = pairs.get(latest?.id) && latest.parents[0];
-  const canUndo = !at && !isEdited && page.canWrite() && latest?.parents.length > 0;
+  const canUndo =
+    !at &&
+    !isEdited &&
+    latest?.parents.length > 0 &&
+    (rights.write === 'all' || (await mayWriteAll(page, latest.changes ?? [])));
   const remove = async () => {
     const made = await edits.remove(page, seen);
     if (made) await page.go(places.href(places.above(made.path)));
@@ -99,13 +117,13 @@ async function node(page, url, seen, isUpdate) {
       </h1>
       <div class="actions">
         ${
-          at || isEdited || !page.canWrite()
+          !canEdit || isEdited
             ? nothing
             : html` ${
                 editable.length ? html`<a class="button" href=${places.href(path, '', {edit: '1'})}>Edit</a>` : nothing
               }
               ${canRename ? html`<a class="button" href=${places.href(path, '', {rename: '1'})}>Rename</a>` : nothing}
-              ${place.in_container ? html`<button class="danger" @click=${page.action(remove)}>Remove</button>` : nothing}`
+              ${canRemove ? html`<button class="danger" @click=${page.action(remove)}>Remove</button>` : nothing}`
         }
         ${
           path === '/' && place.rules && !isEdited
@@ -123,15 +141,17 @@ async function node(page, url, seen, isUpdate) {
         }
       </div>
     </div>
-    ${past(page, seen, !now)} ${status}
+    ${past(page, seen, !now)} ${protectionNote(seen)} ${status}
     ${
       isRenamed
         ? renameForm(page, seen)
         : isEdited
           ? await form(page, url, seen, {fields: editable, values, submit: save})
-          : fields(page, seen, {values, now: isShifted ? null : now, origins, previous, references})
+          : rights.read === 'below'
+            ? keyOnly(path)
+            : fields(page, seen, {values, now: isShifted ? null : now, origins, previous, references})
     }
-    ${children(seen, marks)} ${referrers(references, seen)}
+    ${children(seen, inside, marks)} ${referrers(references, seen)}
     <div class="section">
       <h2>History</h2>
       ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}
@@ -139,15 +159,22 @@ async function node(page, url, seen, isUpdate) {
     ${steps(path, log, pairs)}`;
 }
 
+/** @param {string} path */
+const keyOnly = (path) =>
+  html`<p class="panel empty key-only">
+    ${path === '/' ? 'You may read a part of this tree, but not the fields of its top.' : 'You may see only the key of this node, because it leads to nodes that you may read.'}
+  </p>`;
+
 /**
  * @param {Seen} seen
+ * @param {Place['children']} inside the children in which the user may read something
  * @param {import('./marks.js').MarksFeed} marks
  */
-function children({place, at}, marks) {
-  if (!place.children.length) return nothing;
+function children({place, at}, inside, marks) {
+  if (!inside.length) return nothing;
   return html`<h2>Inside</h2>
     <ul class="children">
-      ${place.children.map(
+      ${inside.map(
         (child) =>
           html`<li>
             <a class="item" href=${places.href(places.child(place.path, child.name), at)}
@@ -187,7 +214,7 @@ async function missing(page, seen) {
               <p>${commitLink(removal)}</p>
               <p>
                 ${
-                  page.canWrite()
+                  covers(seen.rights.write)
                     ? html`<button
                         class="main"
                         @click=${page.action(() =>

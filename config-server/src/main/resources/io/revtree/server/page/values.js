@@ -63,14 +63,24 @@ export function shown(value, other) {
 /** @param {Commit} commit */
 export const firstLine = (commit) => commit.message.split('\n')[0];
 
+export const HIDDEN_COMMIT = 'A commit outside of what you may read';
+
+/**
+ * Returns whether the user may read nothing of a commit. The server then gives it no author, and the time 0.
+ * @param {Commit} commit
+ */
+export const isHidden = ({author, time: made}) => !author && !Date.parse(made);
+
 /**
  * Shows a commit's author, time and first line, as a link to it.
  * @param {Commit} commit
  */
 export const commitLink = (commit) =>
-  html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}
-    ><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a
-  >`;
+  isHidden(commit)
+    ? html`<a class="commit" href=${places.link(`/commit/${commit.id}`)}><span>${HIDDEN_COMMIT}</span></a>`
+    : html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}
+        ><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a
+      >`;
 
 /**
  * Returns the names of the fields that differ between two states of a node, either of which can be null.

@@ -1,0 +1,168 @@
+// The proposals as a whole: their list, their link at the top, and the dialog that opens one for a branch.
+import {html, nothing} from './lit/lit-html.js';
+import {asProblem, get, ifFound, send, withQuery} from './api.js';
+import {deadlineChoice} from './deadline-choice.js';
+import {entered} from './dom.js';
+import * as places from './places.js';
+import {ask} from './question.js';
+import {branchRights} from './rights.js';
+import {firstLine, time} from './values.js';
+
+/** The pause between two looks at what is shown, and between two counts for the link. */
+const POLL_MILLIS = 2000;
+const COUNT_MILLIS = 15_000;
+
+/** The marks of the states share their shapes and colours with those of targets. */
+const MARKS = {open: 'due', landed: 'applied', rejected: 'failed'};
+
+let openCount = 0;
+let countTimer = 0;
+
+/** @param {Proposal} proposal */
+export const titleOf = ({id, title}) => title || `Proposal ${id}`;
+
+/** @param {Proposal} proposal */
+export const hrefOf = ({id}) => places.link(`/proposals/${id}`, {branch: ''});
+
+/** @param {Proposal} proposal */
+export const stateMark = ({state}) => html`<span class="mark ${MARKS[state]}">${state}</span>`;
+
+/**
+ * Counts the open proposals now, and then from time to time.
+ * @param {() => void} changed is called when the number is another
+ */
+export async function countProposals(changed) {
+  stopCounting();
+  countTimer = setTimeout(() => countProposals(changed), COUNT_MILLIS);
+  if (document.hidden) return;
+  try {
+    const {length} = (await get('/v1/proposals')).proposals;
+    if (length === openCount) return;
+    openCount = length;
+    changed();
+  } catch (problem) {
+    asProblem(problem); // the view tells of an outage
+  }
+}
+
+export const stopCounting = () => clearTimeout(countTimer);
+
+/**
+ * Shows the link to the list; nothing on a server that has neither a policy nor an open proposal.
+ * @param {Caller | null} caller
+ * @param {URL} url
+ */
+export function proposalsLink(caller, url) {
+  const isShown = places.route(url).startsWith('/proposals');
+  return caller?.has_policy || openCount || isShown
+    ? html`<a
+        class="proposals"
+        href=${places.link('/proposals', {branch: ''})}
+        aria-current=${isShown ? 'page' : nothing}
+        >Proposals
+        ${openCount ? html`<span class="count">${openCount}<span class="unseen"> open</span></span>` : nothing}</a
+      >`
+    : nothing;
+}
+
+/**
+ * Returns the work that shows a view again when its answer is another. An approval is not a commit, so no event tells of it.
+ * @param {Page} page
+ * @param {() => Promise<unknown>} read
+ * @param {unknown} shown the answer that the view was made from
+ * @returns {View['start']}
+ */
+export const refreshing = (page, read, shown) => async (left) => {
+  const {href} = location;
+  const isShown = () => !left.aborted && location.href === href;
+  do {
+    await new Promise((resolve) => {
+      setTimeout(resolve, POLL_MILLIS);
+    });
+  } while (isShown() && (document.hidden || JSON.stringify(await read().catch(asProblem)) === JSON.stringify(shown)));
+  if (isShown()) await page.again();
+};
+
+/** @param {Proposal} proposal */
+const row = (proposal) =>
+  html`<li class="ref">
+    <span class="name">
+      <a class="item" href=${hrefOf(proposal)}><bdi>${titleOf(proposal)}</bdi></a>
+    </span>
+    <span class="facts"
+      >#${proposal.id} by <bdi>${proposal.proposer}</bdi> for <bdi>${proposal.into}</bdi>, ${time(proposal.time)}</span
+    >
+    <span class="do">${stateMark(proposal)}</span>
+  </li>`;
+
+/** @type {ViewLoader} */
+export async function proposalsView(page, url) {
+  const all = url.searchParams.has('all') ? 'true' : '';
+  /** @type {() => Promise<{proposals: Proposal[]}>} */
+  const read = () => get('/v1/proposals', {all});
+  const answer = await read();
+  return {
+    title: 'Proposals',
+    start: refreshing(page, read, answer),
+    content: html`<div class="head">
+        <h1 tabindex="-1">${all ? 'All proposals' : 'Open proposals'}</h1>
+        <a href=${places.link('/proposals', {all: all ? '' : '1'})}
+          >${all ? 'Show only the open ones' : 'Show the landed and rejected ones too'}</a
+        >
+      </div>
+      ${
+        answer.proposals.length
+          ? html`<ol class="panel bare">
+              ${answer.proposals.map(row)}
+            </ol>`
+          : html`<div class="panel blank">
+              <p><b>${all ? 'There are no proposals.' : 'No proposal waits for a review.'}</b></p>
+              <p>A change of a protected path becomes one. The comparison of a branch also has <b>Propose</b>.</p>
+            </div>`
+      }`,
+  };
+}
+
+/**
+ * Shows the button that proposes the merge of a branch, or the link to its open proposal; nothing for other revisions.
+ * @param {Page} page
+ * @param {string} branch
+ * @param {string} into
+ */
+export async function proposeButton(page, branch, into) {
+  /** @type {[Commit | null, Commit | null, {proposals: Proposal[]} | null]} */
+  const [head, target, open] = await Promise.all([
+    ifFound(get('/v1/branches', {name: branch})),
+    ifFound(get('/v1/branches', {name: into})),
+    ifFound(get('/v1/proposals')),
+  ]);
+  if (!head || !target || !open || branch === into) return nothing;
+  const known = open.proposals.find((one) => one.branch === branch && one.into === into);
+  if (known) return html`<a class="button" href=${hrefOf(known)}>See proposal #${known.id}</a>`;
+  const rights = await Promise.all([branch, into].map((name) => branchRights(page, name)));
+  if (!rights.some((one) => one.may_write_branch)) return nothing;
+  return html`<button class="main" @click=${() => propose(page, branch, into, head)}>Propose</button>`;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} branch
+ * @param {string} into
+ * @param {Commit} head
+ */
+function propose(page, branch, into, head) {
+  const deadline = deadlineChoice(into, () => redraw());
+  const redraw = ask({
+    title: `Propose ${branch} for ${into}`,
+    action: 'Propose',
+    content: () =>
+      html`<label
+          >Title <input name="title" value=${firstLine(head)} required maxlength="200" autocomplete="off"
+        /></label>
+        ${deadline.view()}`,
+    async submit(form) {
+      const parameters = {branch, into, title: entered(form, 'title'), ...deadline.parameters()};
+      await page.go(hrefOf(await send('POST', withQuery('/v1/proposals', parameters))));
+    },
+  });
+}

@@ -1,0 +1,55 @@
+// A dialog that asks for a few words before an action.
+import {html, nothing, render} from './lit/lit-html.js';
+import {asProblem} from './api.js';
+import {submitted} from './dom.js';
+
+/**
+ * Opens the dialog, and returns the function that draws it again. A refusal is shown in it, and keeps the input.
+ * @param {object} question
+ * @param {string} question.title
+ * @param {string} question.action the text of the button
+ * @param {boolean} [question.isDanger]
+ * @param {() => unknown} question.content returns the controls
+ * @param {(form: HTMLFormElement) => Promise<unknown>} question.submit
+ * @returns {() => void}
+ */
+export function ask({title, action, isDanger, content, submit}) {
+  let fault = '';
+  let isWaiting = false;
+  const dialog = document.createElement('dialog');
+  dialog.className = 'question';
+  dialog.setAttribute('aria-labelledby', 'question-title');
+  /** @param {Event} event */
+  const send = async (event) => {
+    const form = submitted(event);
+    if (isWaiting) return;
+    isWaiting = true;
+    try {
+      await submit(form);
+      dialog.close();
+    } catch (problem) {
+      fault = asProblem(problem).message;
+      draw();
+    }
+    isWaiting = false;
+  };
+  const draw = () => {
+    render(
+      html`<form class="decision" @submit=${send}>
+        <h1 id="question-title">${title}</h1>
+        ${content()} ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+        <footer>
+          <button type="button" @click=${() => dialog.close()}>Cancel</button>
+          <button class="main ${isDanger ? 'danger' : ''}">${action}</button>
+        </footer>
+      </form>`,
+      dialog,
+    );
+  };
+  dialog.addEventListener('close', () => dialog.remove(), {once: true});
+  document.body.append(dialog);
+  draw();
+  dialog.showModal();
+  dialog.querySelector('input')?.select();
+  return draw;
+}
