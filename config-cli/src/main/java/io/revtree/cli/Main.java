@@ -75,6 +75,7 @@ public final class Main {
         line.setUsageHelpWidth(100);
         line.registerConverter(int.class, text -> number(text, Integer::parseInt));
         line.registerConverter(Integer.class, text -> number(text, Integer::parseInt));
+        line.registerConverter(long.class, text -> number(text, Long::parseLong));
         line.registerConverter(Long.class, text -> number(text, Long::parseLong));
         line.registerConverter(Style.Coloring.class, text -> choice(text, Style.Coloring.values()));
         line.registerConverter(CompletionCommand.Shell.class, text -> choice(text, CompletionCommand.Shell.values()));

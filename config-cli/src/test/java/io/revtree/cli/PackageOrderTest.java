@@ -31,6 +31,7 @@ class PackageOrderTest {
             CLI + ".read",
             CLI + ".write",
             CLI + ".plan",
+            CLI + ".proposal",
             CLI + ".refs",
             CLI + ".status",
             CLI + ".edit",

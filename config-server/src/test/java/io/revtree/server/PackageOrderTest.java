@@ -25,10 +25,10 @@ class PackageOrderTest {
             SERVER + ".watch",
             SERVER + ".http",
             SERVER + ".schema",
+            SERVER + ".message",
             SERVER + ".proposal",
             SERVER + ".resource",
             SERVER + ".page",
-            SERVER + ".message",
             SERVER + ".grpc",
             SERVER);
 

@@ -224,7 +224,7 @@ record Answers(Schemas schemas) {
                 answer.get("edited").getAsBoolean());
     }
 
-    private static @Nullable CommitId commitIdOrNull(JsonObject object, String name) {
+    static @Nullable CommitId commitIdOrNull(JsonObject object, String name) {
         return object.has(name) ? CommitId.parse(text(object, name)) : null;
     }
 
@@ -250,6 +250,8 @@ record Answers(Schemas schemas) {
                 answer.has("deadline")
                         ? RemoteConfirmations.read(member(answer, "deadline").getAsJsonObject())
                         : null,
-                null);
+                answer.has("proposal")
+                        ? RemoteProposals.read(member(answer, "proposal").getAsJsonObject())
+                        : null);
     }
 }

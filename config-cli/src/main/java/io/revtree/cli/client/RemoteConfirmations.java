@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.revtree.CommitId;
 import io.revtree.service.json.DeadlineJson;
 import io.revtree.status.Confirmations;
+import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +56,16 @@ record RemoteConfirmations(Connection connection) implements Confirmations {
         return connection.json(request.with("rev", revision), RemoteConfirmations::read);
     }
 
+    /** Adds the parameters of a deadline to a request, unless it is null. */
+    static ApiRequest with(ApiRequest request, @Nullable Deadline deadline) {
+        return deadline == null
+                ? request
+                : request.with("confirm_within", parameter(deadline.within()))
+                        .with("confirm_when_applied", deadline.reconciler());
+    }
+
     /** Returns a time as the value of a parameter, in whole seconds. */
-    static String parameter(Duration time) {
+    private static String parameter(Duration time) {
         return time.toSeconds() + "s";
     }
 

@@ -259,7 +259,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public Proposals proposals() {
-        throw new UnsupportedOperationException();
+        return new RemoteProposals(checked(), answers);
     }
 
     @Override

@@ -12,10 +12,10 @@ import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -51,13 +51,13 @@ record WriteRequests(JsonCodec codec) {
 
     private static ApiRequest with(ApiRequest request, WriteOptions options, String branch, int changesMax) {
         Choices choices = options.choices();
-        Deadline deadline = options.deadline();
-        return request.with("branch", branch)
+        return RemoteConfirmations.with(request, options.deadline())
+                .with("branch", branch)
                 .flag("dry_run", options.isDryRun())
                 .flag("ignore_rules", options.ignoresRules())
                 .flag("keep_violations", options.keepsViolations())
-                .with("confirm_within", deadline == null ? null : RemoteConfirmations.parameter(deadline.within()))
-                .with("confirm_when_applied", deadline == null ? null : deadline.reconciler())
+                .flag("propose", options.passage() == Passage.PROPOSAL)
+                .flag("override", options.passage() == Passage.OVERRIDE)
                 .with("expect", options.expect())
                 .with("changes", changesMax)
                 .with("result", options.result())

@@ -31,7 +31,7 @@ public final class ExpectOption {
     }
 
     /** Reads the value of the option. */
-    static final class Converter implements ITypeConverter<ChangeId> {
+    public static final class Converter implements ITypeConverter<ChangeId> {
 
         @Override
         public ChangeId convert(String text) {

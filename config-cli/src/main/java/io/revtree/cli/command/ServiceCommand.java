@@ -42,6 +42,14 @@ public abstract class ServiceCommand extends TreeCommand {
         return opened(address().open(namedBranch(), null, this::note));
     }
 
+    /** Opens the tree for reading what depends on the caller, who on a store is the author. */
+    protected final TreeConnection openToRead(Author author) {
+        refuseAtServer(author);
+        return address() instanceof StoreAddress store
+                ? opened(store.openToRead(namedBranch(), author.name(terminal()), this::note))
+                : openToRead();
+    }
+
     /** Opens the tree for reading secrets: a store with the named key file, a server with its own. */
     protected final TreeConnection openToReveal(KeyFileOption key) {
         return open(null, key, key::read);

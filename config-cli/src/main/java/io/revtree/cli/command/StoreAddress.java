@@ -49,10 +49,20 @@ public record StoreAddress(String url) implements TreeAddress {
     /** Opens the tree with private keys, or with null without any. */
     TreeConnection open(
             @Nullable String branch, @Nullable String author, @Nullable Keyring keyring, Consumer<String> warnings) {
-        String name = Objects.requireNonNullElse(branch, MAIN);
-        OpenTree tree = author == null
-                ? OpenTree.load(urlToRead(), name, "", keyring, new WatchWarnings(warnings))
-                : OpenTree.load(urlToWrite(), name, author, keyring, new WatchWarnings(warnings));
+        return author == null
+                ? open(urlToRead(), branch, "", keyring, warnings)
+                : open(urlToWrite(), branch, author, keyring, warnings);
+    }
+
+    /** Opens the tree for a reader who has a name. */
+    TreeConnection openToRead(@Nullable String branch, String reader, Consumer<String> warnings) {
+        return open(urlToRead(), branch, reader, null, warnings);
+    }
+
+    private static TreeConnection open(
+            String url, @Nullable String branch, String author, @Nullable Keyring keyring, Consumer<String> warnings) {
+        OpenTree tree = OpenTree.load(
+                url, Objects.requireNonNullElse(branch, MAIN), author, keyring, new WatchWarnings(warnings));
         return new TreeConnection(tree.service(), null, tree::close);
     }
 

@@ -165,6 +165,10 @@ final class Completer {
                         word,
                         tree -> tree.service().confirmations().unconfirmed().stream()
                                 .map(status -> CommitLines.shortId(status.commit())));
+            case "PROPOSAL" ->
+                inTree(
+                        word,
+                        tree -> tree.service().proposals().list(false).stream().map(open -> Long.toString(open.id())));
             case "SIDE[:PATH]" -> sides(word);
             case "FIELD" -> fields(word, false);
             case "FIELD=VALUE" -> fields(word, true);

@@ -51,6 +51,16 @@ public final class DeadlineOptions {
         return within == null ? null : new Deadline(within, reconciler);
     }
 
+    /** Returns the deadline with which a proposal is to land; null for none. */
+    public @Nullable Deadline ofProposal() {
+        if (isDetached) {
+            throw new ParameterException(
+                    command.commandLine(),
+                    "the deadline of a proposal begins when it lands; give --detach to revtree land");
+        }
+        return deadline();
+    }
+
     /** Returns whether other processes are to keep the deadline. */
     public boolean isDetached() {
         return isDetached;

@@ -7,13 +7,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The place where a waiting command asks, and the lines that are typed there. It may vanish at any time, which fails nothing. */
-final class Keyboard implements AutoCloseable {
+public final class Keyboard implements AutoCloseable {
 
     /** The controlling terminal, which is there also if stdin had a file, or stdout is a pipe. */
     private static final String DEVICE = "/dev/tty";
@@ -35,7 +36,7 @@ final class Keyboard implements AutoCloseable {
      * @param isNeeded whether stdin stands in for a missing terminal. Otherwise it is left alone, since it may be the rest of a script
      * @return null if there is no place to ask
      */
-    static @Nullable Keyboard of(Terminal terminal, boolean isNeeded) {
+    public static @Nullable Keyboard of(Terminal terminal, boolean isNeeded) {
         if (terminal.isOfProcess()) {
             try {
                 // Both stay open until the process ends, since a read of a terminal cannot be cancelled.
@@ -49,8 +50,18 @@ final class Keyboard implements AutoCloseable {
 
     /** Shows a line. */
     void show(String line) {
+        write(line + "\n");
+    }
+
+    /** Asks a question, and returns the line that is typed; empty if the input ends first. */
+    public String ask(String question) {
+        write(question);
+        return Objects.requireNonNullElse(readLine(), "");
+    }
+
+    private void write(String text) {
         try {
-            out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write(text.getBytes(StandardCharsets.UTF_8));
             out.flush();
         } catch (IOException e) {
             // The terminal has hung up.
@@ -76,19 +87,26 @@ final class Keyboard implements AutoCloseable {
     }
 
     private void readToEnd(Consumer<String> lines) {
+        for (String line = readLine(); line != null; line = readLine()) {
+            lines.accept(line);
+        }
+    }
+
+    /** Returns the next line; null if the input ends or fails before it is complete, or this is closed. */
+    private @Nullable String readLine() {
         StringBuilder line = new StringBuilder();
         try {
             for (int next = in.read(); next >= 0 && closed.getCount() > 0; next = in.read()) {
                 if (next == '\n') {
-                    lines.accept(line.toString().strip());
-                    line.setLength(0);
+                    return line.toString().strip();
                 } else if (line.length() < LINE_CHARS_MAX) {
                     line.append((char) next);
                 }
             }
         } catch (IOException e) {
-            // The caller reads again.
+            // A listener reads again.
         }
+        return null;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.Place;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.Choices;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.Arguments;
@@ -104,7 +105,8 @@ public final class EditCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             Write nothing = new Write.Merge(tree.head().commit().id().toString());
             WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 0, null);
-            Outcome unused = tree.head().write(nothing, dryRun.waiving(ignoresRules(), false));
+            Outcome unused = tree.head()
+                    .write(nothing, dryRun.waiving(ignoresRules(), false).by(passage()));
             EditedFile file =
                     resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
             Schema schema = tree.head().schema();
@@ -156,6 +158,7 @@ public final class EditCommand extends CommitCommand {
                 + nextCommand("edit --resume " + Arguments.quoted(name)
                         + (kept.key() == null ? "" : " --unlock " + kept.key())
                         + (branch == null ? "" : " --branch " + Arguments.quoted(branch))
+                        + (passage() == Passage.PROPOSAL ? " --propose" : "")
                         + (message == null ? "" : " -m " + Arguments.quoted(message))));
     }
 

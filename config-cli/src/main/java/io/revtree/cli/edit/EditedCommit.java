@@ -87,6 +87,9 @@ final class EditedCommit {
 
     /** Returns whether another text can avoid a fault. */
     private static boolean isAboutText(RuntimeException fault) {
+        if (fault instanceof RequestException refused && refused.reason() == RequestException.Reason.PROTECTED) {
+            return false; // The same text can be proposed.
+        }
         return fault instanceof CommandFault
                 || (ABOUT_TEXT.contains(RequestException.kindOf(fault))
                         && !(fault instanceof RevisionNotFoundException));
@@ -139,7 +142,7 @@ final class EditedCommit {
     /** Previews the merge of the text with the head. */
     private Outcome merged(List<Choices.Decision> decisions) {
         Choices choices = new Choices(options.choices().take(), decisions, head(), true);
-        return put(new WriteOptions(options.message(), true, null, choices, 0, place));
+        return put(new WriteOptions(options.message(), true, null, choices, 0, place).by(options.passage()));
     }
 
     private String head() {

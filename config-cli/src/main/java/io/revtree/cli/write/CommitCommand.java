@@ -1,11 +1,9 @@
 package io.revtree.cli.write;
 
 import io.revtree.Commit;
-import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
-import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
@@ -15,17 +13,18 @@ import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.confirm.DeadlineOptions;
-import io.revtree.cli.format.ConflictLines;
-import io.revtree.cli.format.ViolationLines;
+import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
 import io.revtree.service.request.Choices;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.Assignment;
 import io.revtree.service.value.SourceLocation;
-import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Option;
 
 /**
  * A command that makes one commit and prints its id, or with {@code --dry-run} prints what the commit would change. With a deadline on a
- * store, it goes on until the commit is confirmed or taken back.
+ * store, it goes on until the commit is confirmed or taken back. With {@code --propose}, it prints the id of a proposal instead.
  */
 public abstract class CommitCommand extends ServiceCommand {
 
@@ -69,6 +68,19 @@ public abstract class CommitCommand extends ServiceCommand {
     @Mixin
     private DeadlineOptions deadline = new DeadlineOptions();
 
+    @Option(
+            names = "--propose",
+            description =
+                    "Commit on a new branch, open a proposal for it, and print the id of the proposal. The message is"
+                            + " its title, and a deadline begins when it lands.")
+    private boolean proposes;
+
+    @Option(
+            names = "--override",
+            description =
+                    "Change protected paths without a review; the commit's message says so. This needs the role admin.")
+    private boolean overrides;
+
     /** Creates a command, whose options picocli sets. */
     protected CommitCommand() {}
 
@@ -85,6 +97,14 @@ public abstract class CommitCommand extends ServiceCommand {
     /** Returns whether the rules of the tree are to refuse nothing. */
     protected final boolean ignoresRules() {
         return ignoreRules.isGiven();
+    }
+
+    /** Returns the way of the commit to protected paths. */
+    protected final Passage passage() {
+        if (proposes && overrides) {
+            throw usage("--override skips the review that --propose asks for; give one of them");
+        }
+        return Passage.of(overrides, proposes);
     }
 
     /** Returns the value of {@code -m}. */
@@ -108,7 +128,8 @@ public abstract class CommitCommand extends ServiceCommand {
         int changesMax = dryRun ? Integer.MAX_VALUE : isCounted ? 1 : 0;
         return new WriteOptions(message == null ? otherwise : message, dryRun, expect.id(), choices, changesMax, null)
                 .waiving(ignoresRules(), false)
-                .confirming(deadline.deadline());
+                .confirming(proposes ? deadline.ofProposal() : deadline.deadline())
+                .by(passage());
     }
 
     /**
@@ -149,35 +170,36 @@ public abstract class CommitCommand extends ServiceCommand {
      */
     protected final void commit(TreeConnection tree, Output out, Supplier<Outcome> write) {
         try {
-            if (deadline.deadline() == null || dryRun) {
-                print(write.get(), tree, out);
-            } else {
-                new ConfirmedCommit(tree.service(), address(), terminal(), this::nextCommand)
-                        .make(write, deadline.isDetached(), outcome -> {
-                            print(outcome, tree, out);
-                            out.flush();
-                        });
+            new RefusalPrinter(tree, out, terminal(), conflictAdvice(), this::locate, this::locate)
+                    .run(() -> make(tree, out, write));
+        } catch (RequestException e) {
+            if (e.reason() != RequestException.Reason.PROTECTED) {
+                throw e;
             }
-        } catch (MergeConflictException e) {
-            int count = new ConflictLines(tree.json(), out).print(e.conflicts(), this::locate);
-            out.flush();
-            throw new CommandFault(
-                    Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictAdvice(), e);
-        } catch (RuleViolationException e) {
-            print(e.violations(), out);
-            throw new CommandFault(ViolationLines.refusal(e) + (e.remedy().isEmpty() ? "" : "; " + e.remedy()), e);
-        } catch (UnexpectedChangeException e) {
-            ConfigPreview now = e.preview();
-            now.changes().forEach(tree.changeLines(out, false)::print);
-            print(now.violations(), out);
-            ExpectOption.tell(now.changeId(), terminal());
-            throw e;
+            throw new CommandFault(e.getMessage() + " with --propose; an admin can skip the review with --override", e);
+        }
+    }
+
+    private void make(TreeConnection tree, Output out, Supplier<Outcome> write) {
+        if (deadline.deadline() == null || dryRun || proposes) {
+            print(write.get(), tree, out);
+        } else {
+            new ConfirmedCommit(tree.service(), address(), terminal(), this::nextCommand)
+                    .make(write, deadline.isDetached(), outcome -> {
+                        print(outcome, tree, out);
+                        out.flush();
+                    });
         }
     }
 
     private void print(Outcome outcome, TreeConnection tree, Output out) {
         Commit commit = outcome.commit();
-        if (commit != null) {
+        Proposal proposal = outcome.proposal();
+        if (proposal != null) {
+            landed("proposal " + proposal.id() + " was opened");
+            out.line(Long.toString(proposal.id()));
+            note(ProposalLines.opened(proposal, this::nextCommand));
+        } else if (commit != null) {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
         } else if (dryRun) {
@@ -200,11 +222,5 @@ public abstract class CommitCommand extends ServiceCommand {
         if (preview.changes().count() == 0) {
             note("nothing would change");
         }
-    }
-
-    private void print(List<Violation> violations, Output out) {
-        ViolationLines lines = new ViolationLines(out);
-        violations.forEach(violation -> lines.print(violation, locate(violation)));
-        out.flush();
     }
 }

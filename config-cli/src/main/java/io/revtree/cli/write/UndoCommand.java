@@ -78,7 +78,7 @@ public final class UndoCommand extends WriteCommand {
         Commit undone = outcome.undone();
         if (undone != null && outcome.kind() != Outcome.Kind.UNCHANGED) {
             String subject = undone.message().lines().findFirst().orElse("");
-            note(Text.plain((isDryRun() ? "would take back " : "took back ")
+            note(Text.plain((isDryRun() || outcome.proposal() != null ? "would take back " : "took back ")
                     + Text.count(outcome.changes().count(), "change", "changes") + " by " + undone.author()
                     + " in commit " + CommitLines.shortId(undone) + (subject.isEmpty() ? "" : ": " + subject)));
         }

@@ -13,11 +13,13 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.revtree.server.Role;
 import io.revtree.server.message.Fields;
+import io.revtree.server.proposal.ProposalCalls;
 import io.revtree.server.transport.ReplyRoom;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.v1.TreeProtos;
+import io.revtree.v1.TreeProtos.ApproveProposalRequest;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitRequest;
@@ -26,11 +28,14 @@ import io.revtree.v1.TreeProtos.DeleteRefRequest;
 import io.revtree.v1.TreeProtos.DiffRequest;
 import io.revtree.v1.TreeProtos.ExtendRequest;
 import io.revtree.v1.TreeProtos.FindRequest;
+import io.revtree.v1.TreeProtos.GetProposalRequest;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.GetSchemaRequest;
 import io.revtree.v1.TreeProtos.GetTargetRequest;
 import io.revtree.v1.TreeProtos.GetTransactionRequest;
+import io.revtree.v1.TreeProtos.LandProposalRequest;
 import io.revtree.v1.TreeProtos.ListArrivalsRequest;
+import io.revtree.v1.TreeProtos.ListProposalsRequest;
 import io.revtree.v1.TreeProtos.ListReconcilersRequest;
 import io.revtree.v1.TreeProtos.ListReferencesRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
@@ -39,7 +44,9 @@ import io.revtree.v1.TreeProtos.ListTargetsRequest;
 import io.revtree.v1.TreeProtos.ListUnconfirmedRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
+import io.revtree.v1.TreeProtos.ProposeRequest;
 import io.revtree.v1.TreeProtos.ReconcilerRequest;
+import io.revtree.v1.TreeProtos.RejectProposalRequest;
 import io.revtree.v1.TreeProtos.RestoreRequest;
 import io.revtree.v1.TreeProtos.RetryTargetsRequest;
 import io.revtree.v1.TreeProtos.SealRequest;
@@ -61,7 +68,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of the methods of {@code revtree.v1.Tree}. A new method is an {@code rpc} in {@code tree.proto}, a line here,
- * and a translation in {@link Reads}, {@link Writes}, {@link DeadlineCalls} or {@link ReconcilerCalls}.
+ * and a translation in {@link Reads}, {@link Writes}, {@link DeadlineCalls}, {@link ProposalCalls} or {@link ReconcilerCalls}.
  */
 final class TreeMethods {
 
@@ -100,6 +107,24 @@ final class TreeMethods {
                 write("Confirm", DeadlineRequest.getDefaultInstance(), DeadlineCalls::confirm),
                 write("Extend", ExtendRequest.getDefaultInstance(), DeadlineCalls::extend),
                 write("Rollback", DeadlineRequest.getDefaultInstance(), DeadlineCalls::rollback),
+                write(
+                        "Propose",
+                        ProposeRequest.getDefaultInstance(),
+                        (call, request) -> ProposalCalls.propose(call.tree(), request)),
+                write(
+                        "ApproveProposal",
+                        ApproveProposalRequest.getDefaultInstance(),
+                        (call, request) -> ProposalCalls.approve(call.tree(), request)),
+                write(
+                        "RejectProposal",
+                        RejectProposalRequest.getDefaultInstance(),
+                        (call, request) -> ProposalCalls.reject(call.tree(), request)),
+                write(
+                        "LandProposal",
+                        LandProposalRequest.getDefaultInstance(),
+                        (call, request) -> ProposalCalls.land(call.tree(), request)),
+                read("ListProposals", ListProposalsRequest.getDefaultInstance(), ProposalCalls::list),
+                read("GetProposal", GetProposalRequest.getDefaultInstance(), ProposalCalls::review),
                 write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
                 write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),

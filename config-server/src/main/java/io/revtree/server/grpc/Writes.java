@@ -5,7 +5,6 @@ import static io.revtree.server.message.Fields.required;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Duration;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -21,6 +20,7 @@ import io.revtree.service.TreeState;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -28,7 +28,6 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.NodeValues;
-import io.revtree.status.Deadline;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
@@ -43,7 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Translations of the methods that write. */
 final class Writes {
@@ -54,8 +52,9 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), false)
-                .confirming(deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
+                .confirming(Fields.deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
+                .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> new MessageEdits(head).read(request), options);
     }
 
@@ -65,8 +64,9 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), false)
-                .confirming(deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
+                .confirming(Fields.deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
+                .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> restore, options);
     }
 
@@ -76,8 +76,9 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), false)
-                .confirming(deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
+                .confirming(Fields.deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
+                .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> undo, options);
     }
 
@@ -98,8 +99,9 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), request.getKeepViolations())
-                .confirming(deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()));
+                .confirming(Fields.deadline(
+                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
+                .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> write, options);
     }
 
@@ -108,11 +110,6 @@ final class Writes {
         call.caller().requireRoleFor(options);
         TreeHead head = call.head(branch);
         return TreeMessages.result(head.write(write.apply(head), options));
-    }
-
-    private static @Nullable Deadline deadline(boolean hasTime, Duration within, String reconciler) {
-        return WriteOptions.deadlineOf(
-                hasTime ? Fields.duration("confirm_within", within) : null, optional(reconciler));
     }
 
     private static Choices choices(List<String> take, String onto) {

@@ -2,6 +2,8 @@ package io.revtree.server.message;
 
 import com.google.protobuf.Message;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +44,11 @@ public final class Fields {
             throw RequestException.malformed("the field " + name + " is not a valid duration; give at most a day");
         }
         return Duration.ofSeconds(time.getSeconds(), time.getNanos());
+    }
+
+    /** Returns the deadline in the fields {@code confirm_within} and {@code confirm_when_applied}; null if they are unset. */
+    public static @Nullable Deadline deadline(boolean hasTime, com.google.protobuf.Duration within, String reconciler) {
+        return WriteOptions.deadlineOf(hasTime ? duration("confirm_within", within) : null, optional(reconciler));
     }
 
     /** Returns how many items a page has. */

@@ -13,6 +13,7 @@ import io.revtree.DeletedBranch;
 import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.WatchEvent;
@@ -79,6 +80,10 @@ public final class TreeMessages {
         DeadlineStatus deadline = outcome.deadline();
         if (deadline != null) {
             result.setDeadline(deadline(deadline));
+        }
+        Proposal proposal = outcome.proposal();
+        if (proposal != null) {
+            result.setProposal(ProposalMessages.proposal(proposal));
         }
         Commit undone = outcome.undone();
         return (undone == null ? result : result.setUndone(commit(undone))).build();

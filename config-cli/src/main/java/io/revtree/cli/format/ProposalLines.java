@@ -1,0 +1,60 @@
+package io.revtree.cli.format;
+
+import io.revtree.CommitId;
+import io.revtree.cli.terminal.Style;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.Proposal;
+import io.revtree.service.Review;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/** Formats proposals and their states. */
+public final class ProposalLines {
+
+    private static final int STATE_CHARS = 8;
+
+    private ProposalLines() {}
+
+    /** Returns a line with the id, state, time, proposer, branch, target and title, separated by tabs. */
+    public static String line(Proposal proposal, Style style) {
+        return String.join(
+                "\t",
+                style.id(Long.toString(proposal.id())),
+                style.column(proposal.state().name().toLowerCase(Locale.ROOT), STATE_CHARS),
+                style.time(proposal.time()),
+                Text.plain(proposal.proposer()),
+                Text.plain(proposal.branch()),
+                Text.plain(proposal.into()),
+                Text.plain(proposal.title().lines().findFirst().orElse("")));
+    }
+
+    /**
+     * Returns the note for a new proposal.
+     *
+     * @param nextCommand turns arguments into a command that the user can type for the same tree
+     */
+    public static String opened(Proposal proposal, UnaryOperator<String> nextCommand) {
+        return Text.plain("proposal " + proposal.id() + " is open, and " + proposal.into()
+                + " is unchanged until it lands; to review it: " + nextCommand.apply("proposals " + proposal.id()));
+    }
+
+    /** Returns how a proposal has ended, or what it lacks to land. */
+    public static String state(Review review) {
+        Proposal proposal = review.proposal();
+        if (proposal.state() != Proposal.State.OPEN) {
+            return end(proposal);
+        }
+        if (review.whyNotLand() != null) {
+            return Text.plain("cannot land: " + review.whyNotLand());
+        }
+        return "ready to land";
+    }
+
+    /** Returns who has ended a proposal, with the commit or the reason. */
+    public static String end(Proposal proposal) {
+        CommitId commit = proposal.commit();
+        return Text.plain(proposal.state().name().toLowerCase(Locale.ROOT) + " by " + proposal.endedBy()
+                + (commit == null ? "" : " as commit " + CommitLines.shortId(commit))
+                + (proposal.reason() == null ? "" : ": " + proposal.reason()));
+    }
+}

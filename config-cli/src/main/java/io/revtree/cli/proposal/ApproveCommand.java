@@ -1,0 +1,84 @@
+package io.revtree.cli.proposal;
+
+import io.revtree.ChangeId;
+import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.confirm.Keyboard;
+import io.revtree.cli.format.ProposalLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.service.Proposal;
+import io.revtree.service.Review;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code approve} command, which approves the one change of a proposal that the user has seen. */
+@Command(
+        name = "approve",
+        description = {
+            "Approve the change of a proposal.",
+            "The approval is void for any other change. Without --expect, the command needs a terminal, where it shows"
+                    + " the change and asks."
+        },
+        footer = {"", "Examples:", "  revtree approve 7", "  revtree approve 7 --expect \"$change\""})
+public final class ApproveCommand extends ProposalCommand {
+
+    @Parameters(paramLabel = "PROPOSAL", description = "The id of the proposal.")
+    private long id;
+
+    @Option(
+            names = "--expect",
+            paramLabel = "CHANGE",
+            converter = ExpectOption.Converter.class,
+            description = "The id of the change that you have reviewed, as revtree proposals PROPOSAL prints it.")
+    private @Nullable ChangeId expect;
+
+    @Override
+    protected void run(Output out) {
+        ChangeId seen = expect == null ? ask(out) : expect;
+        try (TreeConnection tree = openToWrite(author())) {
+            Proposal proposal = review(tree, id, 0).proposal();
+            refusals(tree, out, proposal)
+                    .run(() -> tell(tree.service().proposals().approve(id, seen, 0)));
+        }
+    }
+
+    /** Shows the change, and returns its id if the user approves. The store is closed while the user thinks. */
+    private ChangeId ask(Output out) {
+        try (Keyboard keyboard = terminal().interactive() ? Keyboard.of(terminal(), true) : null) {
+            if (keyboard == null) {
+                throw usage("--expect is needed without a terminal; " + nextCommand("proposals " + id)
+                        + " shows the change and its id");
+            }
+            ChangeId shown = show(out);
+            if (!keyboard.ask("Approve this change? [y/N] ").matches("(?i)y|yes")) {
+                throw new CommandFault("proposal " + id + " was not approved");
+            }
+            return shown;
+        }
+    }
+
+    private ChangeId show(Output out) {
+        try (TreeConnection tree = openToRead(author())) {
+            Review review = review(tree, id, Integer.MAX_VALUE);
+            new ReviewPrinter(tree, out).print(review);
+            out.flush();
+            ChangeId shown = review.change().changeId();
+            if (review.whyNotApprove() != null || shown == null) {
+                throw new CommandFault(Objects.requireNonNullElse(
+                        review.whyNotApprove(), "proposal " + id + " has no change that can be approved"));
+            }
+            return shown;
+        }
+    }
+
+    private void tell(Review approved) {
+        note("proposal " + id + " has your approval; "
+                + (approved.whyNotLand() == null
+                        ? "to land it: " + nextCommand("land " + id)
+                        : ProposalLines.state(approved)));
+    }
+}

@@ -1,0 +1,89 @@
+package io.revtree.cli.proposal;
+
+import io.revtree.ChangeId;
+import io.revtree.CommitId;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.format.ConflictLines;
+import io.revtree.cli.format.ProposalLines;
+import io.revtree.cli.format.ViolationLines;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
+import io.revtree.service.Review;
+import io.revtree.service.request.TimeText;
+import io.revtree.status.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Printer of a proposal for its reviewer: who asks for what, the change, and the approvals. No line begins with a user's text, so that no
+ * title can pass for a change or its id.
+ */
+record ReviewPrinter(TreeConnection tree, Output out) {
+
+    private static final int CHANGE_DIGITS = 12;
+
+    void print(Review review) {
+        printHeading(review);
+        out.line("");
+        printChange(review);
+        out.line("");
+        printState(review);
+    }
+
+    private void printHeading(Review review) {
+        Proposal proposal = review.proposal();
+        out.line(out.style().heading(("proposal " + proposal.id() + ": " + Text.plain(proposal.title())).strip()));
+        line("proposed by " + proposal.proposer() + " " + out.style().moment(proposal.time()));
+        line("merges " + proposal.branch() + commit(" at ", review.head()) + " into " + proposal.into()
+                + commit(", merge base ", review.mergeBase()));
+        Deadline deadline = proposal.deadline();
+        if (deadline != null) {
+            line("deadline " + TimeText.of(deadline.within()) + " after landing"
+                    + (deadline.reconciler() == null
+                            ? ""
+                            : ", confirmed once " + deadline.reconciler() + " has applied it"));
+        }
+        ChangeId id = review.change().changeId();
+        if (id != null) {
+            line("change " + id);
+        }
+    }
+
+    private void printChange(Review review) {
+        Outcome change = review.change();
+        change.changes().shown().forEach(tree.changeLines(out, false)::print);
+        int conflicts = new ConflictLines(tree.json(), out).print(change.conflicts(), conflict -> null);
+        change.violations().forEach(new ViolationLines(out)::print);
+        long unshown = change.violationCount() - change.violations().size();
+        if (unshown > 0) {
+            line("(" + Text.count(unshown, "further violation", "further violations") + ")");
+        }
+        if (review.hasHidden()) {
+            line("(parts that you may not read are left out)");
+        } else if (change.changes().count() == 0 && conflicts == 0) {
+            line("(no changes)");
+        }
+    }
+
+    private void printState(Review review) {
+        for (Review.Approval approval : review.approvals()) {
+            String who = approval.approver() + " " + out.style().moment(approval.time()) + " for change "
+                    + approval.change().toString().substring(0, CHANGE_DIGITS);
+            line(
+                    approval.whyVoid() == null
+                            ? "approved by " + who
+                            : "void approval by " + who + ": " + approval.whyVoid());
+        }
+        line(ProposalLines.state(review));
+    }
+
+    private static String commit(String before, @Nullable CommitId id) {
+        return id == null ? "" : before + CommitLines.shortId(id);
+    }
+
+    private void line(String text) {
+        out.line(Text.plain(text));
+    }
+}
