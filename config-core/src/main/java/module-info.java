@@ -23,6 +23,9 @@ module io.revtree {
             com.google.protobuf;
     exports io.revtree.apply to
             com.google.protobuf;
+    exports io.revtree.proposal to
+            com.google.protobuf,
+            io.revtree.service;
     exports io.revtree.index to
             com.google.protobuf;
     exports io.revtree.lease to

@@ -282,7 +282,21 @@ public class ConfigBranch extends TreeEditor {
      */
     public PreparedCommit prepareMerge(String revision, Function<Conflict, MergeChoice> decide) {
         checkOpen();
-        return new PreparedMerge(writer, revision, decide);
+        return new PreparedMerge(writer, revision, decide, null);
+    }
+
+    /**
+     * Prepares a {@link #merge(String) merge} whose commit is announced before it is sent. A caller that records the id can tell after
+     * a crash whether the merge has landed.
+     *
+     * @param revision the commit to merge, which is looked up now
+     * @param announcer gets the new head of each attempt, while other commits of this branch wait. If it throws, nothing is sent
+     * @return the merge, which has not run yet
+     * @throws RevisionNotFoundException if there is no such revision
+     */
+    public PreparedCommit prepareAnnouncedMerge(String revision, Consumer<Commit> announcer) {
+        checkOpen();
+        return new PreparedMerge(writer, revision, ThreeWayMerge.UNDECIDED, announcer);
     }
 
     /**

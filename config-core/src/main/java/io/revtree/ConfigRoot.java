@@ -9,6 +9,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.index.HistoryIndex;
 import io.revtree.index.SpanSizes;
 import io.revtree.prolly.ChunkRules;
+import io.revtree.proposal.ProposalRecords;
 import io.revtree.repository.HistorySearch;
 import io.revtree.repository.MetaRef;
 import io.revtree.repository.Repository;
@@ -49,6 +50,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
     private final HistoryIndex index;
     private final RootParts parts;
+    private final ProposalRecords proposals;
 
     private ConfigRoot(RootParts parts) {
         super(parts, parts.branches().openFirst(), new BranchWatchers(parts.repository()));
@@ -56,6 +58,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         this.index = parts.index();
         Repository repository = parts.repository();
         BranchWatchers watches = watches();
+        this.proposals = new ProposalRecords(repository, new RootBranches(parts, watches)::delete);
         repository.settings().observer().opened(() -> statistics(repository, watches));
     }
 
@@ -662,6 +665,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
         parts.folders().beforePrune();
+        proposals.beforePrune();
         Housekeeping housekeeping = housekeeping();
         parts.deadlines().releaseHistory();
         return housekeeping.prune(retention, progress);
@@ -764,6 +768,18 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Folders folders() {
         return parts.folders();
+    }
+
+    /**
+     * Returns the records of proposals, for Revtree's service, which judges rights and approvals. They are not promised to other
+     * programs.
+     *
+     * @return the records
+     */
+    @SuppressWarnings("exports") // only the service sees their package
+    public ProposalRecords proposalRecords() {
+        repository().checkOpen();
+        return proposals;
     }
 
     /**

@@ -49,6 +49,7 @@ class PackageOrderTest {
             "io.revtree.write",
             "io.revtree.apply",
             "io.revtree.deadline",
+            "io.revtree.proposal",
             "io.revtree.gc",
             "io.revtree.watch",
             "io.revtree.verify",

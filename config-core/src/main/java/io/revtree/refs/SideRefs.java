@@ -23,6 +23,9 @@ public final class SideRefs {
     /** Beginning of the names of the side branch and the tags of a folder. */
     public static final String FOLDER = "~folder/";
 
+    /** Name of the side branch with the proposals. */
+    public static final String PROPOSALS = "~proposals";
+
     /** End of the name of a side tag that keeps the later commits of a branch too. */
     public static final String SINCE = "/since";
 

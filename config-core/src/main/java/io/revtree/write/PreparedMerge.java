@@ -1,15 +1,22 @@
 package io.revtree.write;
 
+import io.revtree.Commit;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.PreparedCommit;
+import io.revtree.commit.BranchHead;
 import io.revtree.commit.BranchMerge;
+import io.revtree.commit.BranchUpdate;
+import io.revtree.commit.CommitAttempt;
+import io.revtree.commit.Draft;
 import io.revtree.commit.PinnedMerge;
 import io.revtree.history.CommitObject;
 import io.revtree.repository.Repository;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The merge of one commit into a branch. Thread-safe if the function that decides conflicts is. */
 public final class PreparedMerge implements PreparedCommit {
@@ -19,9 +26,15 @@ public final class PreparedMerge implements PreparedCommit {
     private final CommitObject source;
     private final String message;
     private final ConflictDecider decider;
+    private final @Nullable Consumer<Commit> announcer;
 
     /** @throws io.revtree.RevisionNotFoundException if there is no such revision */
-    public PreparedMerge(BranchWriter writer, String revision, Function<Conflict, MergeChoice> decide) {
+    public PreparedMerge(
+            BranchWriter writer,
+            String revision,
+            Function<Conflict, MergeChoice> decide,
+            @Nullable Consumer<Commit> announcer) {
+        this.announcer = announcer;
         this.writer = writer;
         this.repository = writer.repository();
         this.source = repository.find(revision);
@@ -46,8 +59,22 @@ public final class PreparedMerge implements PreparedCommit {
         try (PinnedMerge merge = new PinnedMerge(repository, writer.branch(), source, writer.keyring(), decider)) {
             return writer.branch()
                     .hooks()
-                    .callingFunctions(() -> writer.commit(message, merge.prepare()))
+                    .callingFunctions(() -> writer.commit(message, announced(merge.prepare())))
                     .outcome();
+        }
+    }
+
+    private CommitAttempt announced(CommitAttempt merge) {
+        return announcer == null
+                ? merge
+                : new Announced(
+                        merge, draft -> announcer.accept(draft.next().commit().commit()));
+    }
+
+    private record Announced(CommitAttempt merge, Consumer<Draft> announcer) implements CommitAttempt {
+        @Override
+        public BranchUpdate onto(BranchHead head) {
+            return merge.onto(head);
         }
     }
 }

@@ -17,6 +17,7 @@ class PackageOrderTest {
 
     private static final String ACCESS = "io.revtree.service.access";
     private static final String FILTER = "io.revtree.service.filter";
+    private static final String REVIEW = "io.revtree.service.review";
     private static final String ROOT = "io.revtree.service.root";
 
     private static final List<String> ORDER = List.of(
@@ -27,6 +28,7 @@ class PackageOrderTest {
             "io.revtree.service",
             "io.revtree.service.json",
             FILTER,
+            REVIEW,
             ROOT);
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -52,7 +54,7 @@ class PackageOrderTest {
     @Test
     void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
         assertThat(CLASSES.stream()
-                        .filter(type -> !List.of(ACCESS, FILTER, ROOT).contains(type.getPackageName()))
+                        .filter(type -> !List.of(ACCESS, FILTER, REVIEW, ROOT).contains(type.getPackageName()))
                         .flatMap(PackageOrderTest::usedBy))
                 .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));
     }

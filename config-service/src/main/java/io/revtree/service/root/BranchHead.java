@@ -19,6 +19,7 @@ import io.revtree.PreparedCommit;
 import io.revtree.Region;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
 import io.revtree.folder.PreparedApply;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.FirstChanges;
@@ -29,12 +30,12 @@ import io.revtree.service.TreeHead;
 import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.NamedPlaces;
 import io.revtree.service.filter.ReadFilter;
-import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.review.ProposalOpener;
 import io.revtree.service.value.NodeValues;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
@@ -43,8 +44,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,8 +63,17 @@ final class BranchHead extends SnapshotState implements TreeHead {
     private final ConfigBranch branch;
     private final WriteResults results;
 
-    BranchHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec, ReadFilter filter) {
+    /** The heads of other branches, for the same caller. */
+    private final Function<String, BranchHead> heads;
+
+    BranchHead(
+            ConfigRoot root,
+            ConfigBranch branch,
+            JsonCodec codec,
+            ReadFilter filter,
+            Function<String, BranchHead> heads) {
         super(root, branch.refresh(), codec, filter);
+        this.heads = heads;
         this.results = new WriteResults(filter, snapshot);
         this.branch = branch;
     }
@@ -74,12 +88,15 @@ final class BranchHead extends SnapshotState implements TreeHead {
         if (options.result() != null) {
             throw RequestException.malformed("result shows edits as they are merged; leave it out for a folder");
         }
+        if (isProposing(options)) {
+            return proposeFolder(folder, how, options, progress);
+        }
         // A plan is for everybody who may read its folder, as the pipeline of a pull request is.
         CommitOptions rights = options.isDryRun() ? CommitOptions.standard() : guard(options);
         FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
         folders.checkPlan(folder);
         if (!options.isDryRun()) {
-            folders.checkApply(folder, branch());
+            folders.checkApply(folder, rightsBranch());
         }
         ConfigBranch target = target(rights, filter.permit().revealable() == Region.ALL, options);
         return results.of(() -> {
@@ -89,13 +106,46 @@ final class BranchHead extends SnapshotState implements TreeHead {
         });
     }
 
+    /** The record of the folder holds for all descendants of its commit, and so for the target after the landing. */
+    private FolderOutcome proposeFolder(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        if (options.deadline() != null) {
+            throw RequestException.malformed(
+                    "a folder cannot be proposed with a deadline, since its base would be lost; leave out one of them");
+        }
+        CommitOptions unused = guard(options); // the plan alone would not refuse a caller who may not write
+        new FolderRights(root, filter.permit(), snapshot).checkApply(folder, branch());
+        AtomicReference<FolderReport> report = new AtomicReference<>();
+        Outcome outcome = propose(options, (head, own) -> {
+            FolderOutcome applied = head.apply(folder, how, own, progress);
+            report.set(applied.report());
+            return applied.outcome();
+        });
+        return new FolderOutcome(outcome, Objects.requireNonNull(report.get()));
+    }
+
+    private static boolean isProposing(WriteOptions options) {
+        return options.passage() == Passage.PROPOSAL && !options.isDryRun();
+    }
+
+    private Outcome propose(WriteOptions options, BiFunction<BranchHead, WriteOptions, Outcome> write) {
+        return new ProposalOpener(root, filter.permit())
+                .ofWrite(
+                        branch(),
+                        snapshot.commit().id(),
+                        options,
+                        (name, own) -> write.apply(name.equals(branch()) ? this : heads.apply(name), own));
+    }
+
     @Override
     public String seal(String path, FieldPath field, ByteString plain) {
         if (plain.size() > SEALED_BYTES_MAX) {
             throw RequestException.unfit("the value has more than " + SEALED_BYTES_MAX + " bytes; seal a smaller one");
         }
         if (filter.permit().isByRules()
-                && !filter.permit().writable(branch()).extent(snapshot, path).hasPlace()) {
+                && !filter.permit()
+                        .writable(rightsBranch())
+                        .extent(snapshot, path)
+                        .hasPlace()) {
             throw filter.permit().refusal("seal a value for " + path);
         }
         String text = NodeValues.checked(() -> snapshot.seal(path, field.toString(), plain));
@@ -111,6 +161,9 @@ final class BranchHead extends SnapshotState implements TreeHead {
             throw RequestException.malformed("result shows edits as they are merged; give base and dry_run too");
         }
         CommitOptions rights = guard(options);
+        if (isProposing(options)) {
+            return propose(options, (head, own) -> head.write(write, own));
+        }
         NamedPlaces named = new NamedPlaces(filter, snapshot);
         named.check(write);
         ConfigBranch target = target(rights, named.mayUseKey(write), options);
@@ -118,10 +171,14 @@ final class BranchHead extends SnapshotState implements TreeHead {
     }
 
     private CommitOptions guard(WriteOptions options) {
-        if (options.passage() == Passage.PROPOSAL) {
-            throw new UnsupportedOperationException();
-        }
-        return new WriteGuard(filter.permit(), branch(), options.passage()).options();
+        return ProposalOpener.guard(root, filter.permit(), branch(), options.passage())
+                .options();
+    }
+
+    /** Returns the branch whose rights hold on this one. */
+    private String rightsBranch() {
+        return ProposalOpener.guard(root, filter.permit(), branch(), Passage.DIRECT)
+                .branch();
     }
 
     private ConfigBranch target(CommitOptions rights, boolean mayUseKey, WriteOptions options) {
@@ -224,7 +281,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
         }
     }
 
-    private Outcome end(PreparedCommit commit, WriteOptions options) {
+    Outcome end(PreparedCommit commit, WriteOptions options) {
         if (options.isDryRun()) {
             return Outcome.previewed(results.preview(commit.preview()), options.changesMax());
         }

@@ -35,6 +35,7 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.review.RootProposals;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.List;
@@ -104,7 +105,11 @@ public final class RootService implements TreeService {
 
     @Override
     public TreeHead head(@Nullable String branch) {
-        return new BranchHead(root, branch(branch).with(options), codec, filter);
+        return branchHead(branch);
+    }
+
+    private BranchHead branchHead(@Nullable String branch) {
+        return new BranchHead(root, branch(branch).with(options), codec, filter, this::branchHead);
     }
 
     @Override
@@ -262,7 +267,11 @@ public final class RootService implements TreeService {
 
     @Override
     public Proposals proposals() {
-        throw new UnsupportedOperationException();
+        return new RootProposals(
+                root,
+                options,
+                permit,
+                (branch, commit, how) -> branchHead(branch).end(commit, how));
     }
 
     @Override

@@ -1,0 +1,109 @@
+package io.revtree.proposal;
+
+import io.revtree.Commit;
+import io.revtree.history.CommitObject;
+import io.revtree.history.Commits;
+import io.revtree.history.HistoryCuts;
+import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposalProtos.Landing;
+import io.revtree.refs.CollectionEpochs;
+import io.revtree.repository.Repository;
+import io.revtree.store.BlobId;
+import io.revtree.thread.SystemCalls;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps by which a proposal lands at most once, and never after its rejection. A process may die after each. Thread-safe.
+ *
+ * <ol>
+ *   <li>The commit is {@linkplain #announce announced} in the entry, if that is open and the commit's parent has no earlier landing.
+ *   <li>The commit is sent. Of several on one parent, the store takes one.
+ *   <li>Any reader {@linkplain #settle settles} the entry: it has landed if the branch has an announced commit.
+ * </ol>
+ *
+ * A rejection stops step 1. A commit that is past it is fenced off by a new epoch, as a collection does, or else has won.
+ */
+record Landings(Repository repository, Entries entries) {
+
+    /** The number of undecided commits at which they are fenced off, so that an entry cannot grow by crashes. */
+    private static final int UNDECIDED_MAX = 16;
+
+    /** Returns whether a commit may be sent. */
+    boolean announce(Entry entry, Commit commit, Landing.Builder facts) {
+        CommitObject parent = repository.commits().read(commit.parents().get(0).blob());
+        Landing landing = facts.setCommit(commit.id().toString())
+                .setSequence(commit.sequence())
+                .setLander(commit.author())
+                .setToken(SystemCalls.random())
+                .build();
+        Entry after = entries.change(entry, old -> {
+            Entry now = decided(old, old.getLandingsList(), parent, false);
+            return now.getState() != Entry.State.OPEN || now.getLandingsList().contains(landing)
+                    ? now
+                    : now.toBuilder().addLandings(landing).build();
+        });
+        return after != null && after.getState() == Entry.State.OPEN;
+    }
+
+    /** Decides the announced commits of an entry, as far as possible; returns null if the entry is gone. */
+    @Nullable
+    Entry settle(Entry entry) {
+        List<Landing> announced = entry.getLandingsList();
+        if (announced.isEmpty()) {
+            return entry;
+        }
+        boolean fences = entry.getState() == Entry.State.REJECTED || announced.size() >= UNDECIDED_MAX;
+        if (fences) {
+            CollectionEpochs epochs = new CollectionEpochs(repository.store());
+            epochs.raise(epochs.next());
+        }
+        Commit newest = repository.branchNames().find(entry.getInto());
+        CommitObject head =
+                newest == null ? null : repository.commits().read(newest.id().blob());
+        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        return decided(entry, announced, head, fences).equals(entry)
+                ? entry
+                : entries.change(entry, old -> decided(old, announced, head, fences));
+    }
+
+    /**
+     * Returns an entry without the commits that a head decides.
+     *
+     * @param head a head that the branch has had; null if there is no such branch
+     * @param areFenced whether none of the commits can land after that head was read
+     */
+    private Entry decided(Entry entry, List<Landing> announced, @Nullable CommitObject head, boolean areFenced) {
+        List<Landing> undecided = new ArrayList<>(entry.getLandingsList());
+        for (Landing each : announced) {
+            boolean isPassed = head != null && head.sequence() >= each.getSequence();
+            if (head != null && isPassed && undecided.contains(each) && has(head, each)) {
+                return landed(entry, each);
+            } else if (isPassed || areFenced) {
+                undecided.remove(each);
+            }
+        }
+        return entry.toBuilder().clearLandings().addAllLandings(undecided).build();
+    }
+
+    private boolean has(CommitObject head, Landing landing) {
+        Commits commits = repository.commits();
+        CommitObject commit = commits.find(BlobId.parse(landing.getCommit()));
+        return commit != null && commits.isFirstParentAncestor(commit, head);
+    }
+
+    private static Entry landed(Entry entry, Landing landing) {
+        Entry.Builder landed = entry.toBuilder()
+                .setState(Entry.State.LANDED)
+                .clearLandings()
+                .clearReason()
+                .setEndedBy(landing.getLander())
+                .setCommit(landing.getCommit())
+                .setHead(landing.getHead())
+                .setBase(landing.getBase());
+        landed.getApprovalsBuilderList()
+                .forEach(each -> each.setHasCounted(landing.getApproversList().contains(each.getApprover())));
+        return landed.build();
+    }
+}

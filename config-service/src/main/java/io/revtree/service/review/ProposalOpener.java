@@ -1,0 +1,188 @@
+package io.revtree.service.review;
+
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.ConfigPreview;
+import io.revtree.ConfigRoot;
+import io.revtree.ContentionException;
+import io.revtree.InvalidNameException;
+import io.revtree.Region;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Permit;
+import io.revtree.service.filter.WriteGuard;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.status.Deadline;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The two ways in which one caller opens a proposal: of an existing branch, and of a write, which gets a branch. Thread-safe. */
+public record ProposalOpener(ConfigRoot root, Permit permit) {
+
+    private static final int TITLE_CHARS_MAX = 200;
+
+    /** Names a caller who has the store itself. */
+    public ProposalOpener {
+        permit = named(root, permit);
+    }
+
+    /** Returns a permit whose caller has a name. A program that has the store is the author of its root. */
+    static Permit named(ConfigRoot root, Permit permit) {
+        Identity caller = permit.caller();
+        return caller.name().isEmpty() && !permit.hasPolicy()
+                ? Access.byRoles(root)
+                        .permit(new Identity(root.proposalRecords().author(), caller.ceiling()), permit.audit())
+                : permit;
+    }
+
+    /** Returns the guard of commits to a branch. One that was made for a proposal has the rights of its target, and no protection. */
+    public static WriteGuard guard(ConfigRoot root, Permit permit, String branch, Passage passage) {
+        String target = permit.hasPolicy() ? root.proposalRecords().targetOf(branch) : null;
+        return target == null
+                ? new WriteGuard(permit, branch, passage)
+                : new WriteGuard(permit, target, passage == Passage.DIRECT ? Passage.PROPOSAL : passage);
+    }
+
+    Proposal ofBranch(String branch, String into, String title, @Nullable Deadline deadline) {
+        if (title.isBlank() || !title.equals(titleOf(title))) {
+            throw RequestException.malformed("the title of a proposal is one line of 1 to " + TITLE_CHARS_MAX
+                    + " characters; say briefly what the change does");
+        } else if (branch.equals(into)) {
+            throw RequestException.malformed(
+                    "branch '" + branch + "' cannot be merged into itself; name the branch that has the change");
+        } else if (permit.writable(guard(root, permit, branch, Passage.DIRECT).branch()) == Region.NONE) {
+            throw permit.refusal("propose branch '" + branch + "', on which it may not write");
+        }
+        Entry.Builder entry = entry(into, deadline);
+        CommitId head = root.branch(branch).refresh().commit().id();
+        CommitId base =
+                ProposalView.mergeBase(root, head, root.branch(into).refresh().commit());
+        if (head.equals(base)) {
+            throw RequestException.unfit(
+                    "branch '" + branch + "' has no commit that branch '" + into + "' lacks; commit the change first");
+        }
+        for (Entry each : root.proposalRecords().list()) {
+            if (each.getState() == Entry.State.OPEN
+                    && each.getProposer().equals(entry.getProposer())
+                    && each.getBranch().equals(branch)
+                    && each.getInto().equals(into)) {
+                throw RequestException.conditionFailed("your proposal " + each.getId() + " of branch '" + branch
+                        + "' is open, and follows that branch; reject it to propose anew");
+            }
+        }
+        entry.setState(Entry.State.OPEN)
+                .setTitle(title)
+                .setBranch(branch)
+                .setHead(head.toString())
+                .setBase(ProposalView.text(base));
+        return shown(root.proposalRecords().add(entry.build()));
+    }
+
+    /**
+     * Makes a write on a new branch, and proposes that. A refused or empty write leaves nothing behind.
+     *
+     * @param start the commit of the target at which the branch starts
+     * @param write makes the write on a branch
+     */
+    public Outcome ofWrite(
+            String into, CommitId start, WriteOptions options, BiFunction<String, WriteOptions, Outcome> write) {
+        if (options.ignoresRules() || options.keepsViolations()) {
+            throw RequestException.malformed(
+                    "a proposal lands only within the rules; leave out the exception from them");
+        }
+        Entry.Builder entry = entry(into, options.deadline());
+        // The id of a change names its branch, and hooks belong to one. So the target judges first.
+        Outcome preview = write.apply(into, with(options, true, options.deadline(), Passage.PROPOSAL));
+        ChangeId expected = options.expect();
+        if (expected != null && preview.conflicts().isEmpty() && !expected.equals(preview.changeId())) {
+            throw new UnexpectedChangeException(
+                    expected,
+                    new ConfigPreview(
+                            preview.changes().shown(),
+                            preview.conflicts(),
+                            preview.violations(),
+                            preview.violationCount(),
+                            preview.changeId()));
+        }
+        ProposalRecords records = root.proposalRecords();
+        Entry draft = records.add(entry.setBase(start.toString()).build());
+        Outcome outcome = commit(draft, with(options, false, null, Passage.DIRECT), write);
+        Commit commit = outcome.commit();
+        if (commit == null) {
+            records.discard(draft, true);
+            return outcome;
+        }
+        String title = titleOf(commit.message());
+        Entry opened = records.open(draft, title.isBlank() ? "change " + into : title, commit.id());
+        if (opened == null) {
+            throw new ContentionException("the write took so long that its proposal was given up; try again");
+        }
+        return outcome.of(shown(opened));
+    }
+
+    /** Creates the branch of a draft, and writes to it. */
+    private Outcome commit(Entry draft, WriteOptions options, BiFunction<String, WriteOptions, Outcome> write) {
+        try {
+            root.branch(draft.getBranch(), draft.getBase());
+        } catch (InvalidNameException e) {
+            root.proposalRecords().discard(draft, false);
+            throw new ContentionException("branch '" + draft.getBranch() + "' was just created by others; try again");
+        }
+        try {
+            return write.apply(draft.getBranch(), options);
+        } catch (RuntimeException e) {
+            root.proposalRecords().discard(draft, true);
+            throw e;
+        }
+    }
+
+    private static WriteOptions with(
+            WriteOptions options, boolean isDryRun, @Nullable Deadline deadline, Passage passage) {
+        return new WriteOptions(options.message(), isDryRun, null, options.choices(), options.changesMax(), null)
+                .confirming(deadline)
+                .by(passage);
+    }
+
+    private Entry.Builder entry(String into, @Nullable Deadline deadline) {
+        checkFormat(root);
+        if (root.proposalRecords().targetOf(into) != null) {
+            throw RequestException.unfit("branch '" + into + "' belongs to a proposal; commit to it without proposing");
+        }
+        Entry.Builder entry =
+                Entry.newBuilder().setInto(into).setProposer(permit.caller().name());
+        return deadline == null
+                ? entry
+                : entry.setWithin(TimeUnit.MICROSECONDS.convert(deadline.within()))
+                        .setReconciler(Objects.requireNonNullElse(deadline.reconciler(), ""));
+    }
+
+    static void checkFormat(ConfigRoot root) {
+        if (!root.proposalRecords().areSupported()) {
+            throw RequestException.unfit(
+                    "proposals need format version 2, and the tree has version 1; run revtree upgrade");
+        }
+    }
+
+    /** Returns the first line of a text, cut to the length of a title. */
+    private static String titleOf(String text) {
+        String line = text.lines().findFirst().orElse("");
+        return line.codePointCount(0, line.length()) <= TITLE_CHARS_MAX
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";
+    }
+
+    /** The proposer knows all of a new proposal, so its change is not read. */
+    private Proposal shown(Entry entry) {
+        return new ProposalView(permit, entry, null, null, null).proposal();
+    }
+}

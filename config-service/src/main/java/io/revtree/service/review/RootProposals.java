@@ -1,0 +1,264 @@
+package io.revtree.service.review;
+
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigException;
+import io.revtree.ConfigRoot;
+import io.revtree.DeadlineException;
+import io.revtree.PreparedCommit;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposalProtos.Landing;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
+import io.revtree.service.Proposals;
+import io.revtree.service.Review;
+import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.status.Deadline;
+import io.revtree.status.DeadlineStatus;
+import io.revtree.store.StoreException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The proposals of an open root, for one caller. Thread-safe. */
+public final class RootProposals implements Proposals {
+
+    private static final int REASON_CHARS_MAX = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger(RootProposals.class);
+
+    /** The last step of every write, which submits a commit and describes it to the caller. */
+    @FunctionalInterface
+    public interface Submitter {
+        /** Submits a commit to a branch. */
+        Outcome submit(String branch, PreparedCommit commit, WriteOptions options);
+    }
+
+    private final ConfigRoot root;
+    private final CommitOptions options;
+    private final ReadFilter filter;
+    private final Permit permit;
+    private final Submitter submitter;
+    private final ProposalRecords records;
+
+    /** @param options the options of the caller's commits */
+    public RootProposals(ConfigRoot root, CommitOptions options, Permit permit, Submitter submitter) {
+        this.root = root;
+        this.options = options;
+        this.permit = ProposalOpener.named(root, permit);
+        this.filter = new ReadFilter(root, this.permit);
+        this.submitter = submitter;
+        this.records = root.proposalRecords();
+    }
+
+    @Override
+    public Proposal propose(String branch, @Nullable String into, String title, @Nullable Deadline deadline) {
+        return new ProposalOpener(root, permit).ofBranch(branch, into == null ? root.name() : into, title, deadline);
+    }
+
+    @Override
+    public List<Proposal> list(boolean hasEnded) {
+        return records.list().stream()
+                .filter(entry -> hasEnded || entry.getState() == Entry.State.OPEN)
+                .sorted(Comparator.comparingLong(Entry::getId).reversed())
+                .map(entry -> ProposalView.brief(root, permit, entry))
+                .filter(ProposalView::exists)
+                .map(ProposalView::proposal)
+                .toList();
+    }
+
+    @Override
+    public Review review(long id, int changesMax) {
+        ProposalView view = view(id);
+        return view.entry().getState() == Entry.State.OPEN
+                ? trial(view).review(changesMax)
+                : view.endedReview(filter, changesMax);
+    }
+
+    @Override
+    public Review approve(long id, ChangeId expect, int changesMax) {
+        ProposalView view = view(id);
+        checkOpen(view.entry());
+        trial(view).checkApproval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
+        checkOpen(present(id, records.approve(view.entry(), Approvers.approval(permit.caller(), expect))));
+        audit("approval", view.entry(), Map.of("change", expect.toString()));
+        return review(id, changesMax);
+    }
+
+    @Override
+    public Proposal reject(long id, @Nullable String reason) {
+        String words = Objects.requireNonNullElse(reason, "");
+        if (words.length() > REASON_CHARS_MAX) {
+            throw RequestException.malformed(
+                    "the reason has more than " + REASON_CHARS_MAX + " characters; shorten it");
+        }
+        ProposalView view = view(id);
+        if (view.entry().getState() == Entry.State.REJECTED) {
+            return view.proposal();
+        }
+        checkOpen(view.entry());
+        if (!view.mayWithdraw() && !trial(view).mayReject()) {
+            throw RequestException.forbidden(permit.caller().name() + " may not reject proposal " + id
+                    + "; ask its proposer, an approver or an admin");
+        }
+        Entry ending = Entry.newBuilder()
+                .setEndedBy(permit.caller().name())
+                .setReason(words)
+                .setHead(ProposalView.text(view.head()))
+                .setBase(ProposalView.text(view.base()))
+                .build();
+        Entry ended = present(id, records.reject(view.entry(), ending));
+        if (ended.getState() != Entry.State.REJECTED) {
+            throw ProposalView.ended(ended);
+        }
+        audit("rejection", ended, Map.of());
+        return view.after(ended).proposal();
+    }
+
+    @Override
+    public Outcome land(long id, @Nullable ChangeId expect, int changesMax) {
+        ProposalView view = view(id);
+        if (view.entry().getState() != Entry.State.OPEN) {
+            return landAgain(view);
+        }
+        try {
+            return land(view, expect, changesMax);
+        } catch (ConfigException e) {
+            // A landing or a rejection that was faster explains any refusal.
+            Entry now = records.find(id);
+            if (now == null || now.getState() == Entry.State.OPEN) {
+                throw e;
+            }
+            return landAgain(view.after(now));
+        }
+    }
+
+    private Outcome land(ProposalView view, @Nullable ChangeId expect, int changesMax) {
+        Entry entry = view.entry();
+        TrialMerge trial = trial(view);
+        trial.checkLanding(expect);
+        CommitId head = Objects.requireNonNull(view.head());
+        Landing facts = Landing.newBuilder()
+                .setHead(head.toString())
+                .setBase(ProposalView.text(trial.base()))
+                .addAllApprovers(trial.approverNames())
+                .build();
+        PreparedCommit merge = trial.landingTarget()
+                .with(CommitOptions.standard().message(message(entry, facts)))
+                .prepareAnnouncedMerge(head.toString(), commit -> {
+                    if (!records.announce(entry, commit, facts)) {
+                        throw RequestException.conditionFailed("proposal " + entry.getId() + " has just ended");
+                    }
+                });
+        WriteOptions how = new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
+                .confirming(ProposalView.deadline(entry));
+        Outcome outcome = trial.results().of(() -> submitter.submit(entry.getInto(), merge, how));
+        Commit commit = Objects.requireNonNull(outcome.commit(), "the expected change is not empty");
+        audit(
+                "landing",
+                entry,
+                Map.of(
+                        "change", trial.changeId().toString(),
+                        "commit", commit.id().toString(),
+                        "approvers", String.join(", ", facts.getApproversList())));
+        settle(entry);
+        Entry landed = entry.toBuilder()
+                .setState(Entry.State.LANDED)
+                .setEndedBy(commit.author())
+                .setCommit(commit.id().toString())
+                .build();
+        return outcome.of(view.after(landed).proposal());
+    }
+
+    /** Records a landing. The commit must not appear to fail if that is left to a later request. */
+    private void settle(Entry entry) {
+        try {
+            Entry unused = records.find(entry.getId());
+        } catch (ConfigException | StoreException e) {
+            LOG.warn("proposal {} has landed, and a later request records that: {}", entry.getId(), e.getMessage());
+        }
+    }
+
+    private static String message(Entry entry, Landing facts) {
+        StringBuilder message = new StringBuilder(entry.getTitle())
+                .append(" (proposal ")
+                .append(entry.getId())
+                .append(")\n\nProposed-by: ")
+                .append(entry.getProposer());
+        facts.getApproversList()
+                .forEach(name -> message.append("\nApproved-by: ").append(name));
+        return message.toString();
+    }
+
+    /** Answers the landing of a proposal that has ended. Its approvals are used up, also if its commit was taken back. */
+    private Outcome landAgain(ProposalView view) {
+        Entry entry = view.entry();
+        if (entry.getState() == Entry.State.REJECTED) {
+            throw ProposalView.ended(entry);
+        } else if (entry.getWithin() != 0 && isTakenBack(entry.getCommit())) {
+            throw RequestException.conditionFailed("proposal " + entry.getId()
+                    + " has landed, and its commit was taken back; propose the change again");
+        }
+        return Outcome.UNCHANGED.of(view.proposal());
+    }
+
+    private boolean isTakenBack(String commit) {
+        try {
+            DeadlineStatus.State state = root.confirmations().status(commit).state();
+            return state == DeadlineStatus.State.TAKING_BACK || state == DeadlineStatus.State.TAKEN_BACK;
+        } catch (DeadlineException | RevisionNotFoundException e) { // its outcome is not remembered any more
+            return false;
+        }
+    }
+
+    /** Returns a proposal that exists for the caller. */
+    private ProposalView view(long id) {
+        ProposalOpener.checkFormat(root);
+        ProposalView view = ProposalView.of(root, permit, present(id, records.find(id)));
+        if (!view.exists()) {
+            throw absent(id);
+        }
+        return view;
+    }
+
+    private TrialMerge trial(ProposalView view) {
+        return new TrialMerge(root, options, filter, view);
+    }
+
+    private static Entry present(long id, @Nullable Entry entry) {
+        if (entry == null) {
+            throw absent(id);
+        }
+        return entry;
+    }
+
+    private static RevisionNotFoundException absent(long id) {
+        return new RevisionNotFoundException(
+                "there is no proposal " + id + "; list the proposals to see their numbers");
+    }
+
+    private static void checkOpen(Entry entry) {
+        if (entry.getState() != Entry.State.OPEN) {
+            throw ProposalView.ended(entry);
+        }
+    }
+
+    private void audit(String event, Entry entry, Map<String, Object> more) {
+        Map<String, Object> details = new TreeMap<>(more);
+        details.put("proposal", entry.getId());
+        details.put("branch", entry.getInto());
+        permit.audit().record(event, details);
+    }
+}

@@ -1,0 +1,254 @@
+package io.revtree.service.review;
+
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.CommitGuard;
+import io.revtree.CommitId;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPreview;
+import io.revtree.ConfigRoot;
+import io.revtree.FaultKind;
+import io.revtree.MergeConflictException;
+import io.revtree.Region;
+import io.revtree.RuleViolationException;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.service.Outcome;
+import io.revtree.service.Review;
+import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.filter.WriteGuard;
+import io.revtree.service.filter.WriteResults;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.RequestException;
+import io.revtree.status.Deadline;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dry run of an open proposal's merge, and what follows from it for one caller. A review shows the refusals that a request
+ * would get, so each is made in one place here. Not thread-safe.
+ */
+final class TrialMerge {
+
+    /** The faults that belong to the proposal, and not to the store. */
+    private static final Set<FaultKind> OF_PROPOSAL = EnumSet.of(
+            FaultKind.INVALID,
+            FaultKind.NOT_FOUND,
+            FaultKind.EXISTS,
+            FaultKind.CONFLICT,
+            FaultKind.REFUSED,
+            FaultKind.GONE,
+            FaultKind.TOO_LARGE);
+
+    private final ConfigRoot root;
+    private final CommitOptions options;
+    private final ReadFilter filter;
+    private final Permit permit;
+    private final ProposalView view;
+    private final Entry entry;
+    private final WriteResults results;
+    private final @Nullable CommitId base;
+
+    /** The change without the edits of hooks. If there is no merge, it is that of the branch. */
+    private final CommitGuard.Change change;
+
+    private final Approvers approvers;
+
+    /** The unfiltered result; without a change id if there is an obstacle. */
+    private ConfigPreview preview = new ConfigPreview(List.of(), List.of());
+
+    /** The reason for which there is no change to approve; null if there is one. */
+    private @Nullable ConfigException obstacle;
+
+    /** @param options the options of the caller's commits */
+    TrialMerge(ConfigRoot root, CommitOptions options, ReadFilter filter, ProposalView view) {
+        this.root = root;
+        this.options = options;
+        this.filter = filter;
+        this.permit = view.permit();
+        this.view = view;
+        this.entry = view.entry();
+        CommitId head = view.head();
+        Commit target = root.findBranch(entry.getInto());
+        this.results = new WriteResults(
+                filter, target == null ? root.head() : root.at(target.id().toString()));
+        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>(new BranchChange(view.diff()));
+        Set<String> authors = null;
+        if (head == null || target == null) {
+            this.base = null;
+            obstacle = RequestException.conditionFailed("branch '"
+                    + (head == null ? entry.getBranch() : entry.getInto())
+                    + "' does not exist any more; bring it back, or reject the proposal");
+        } else {
+            this.base = ProposalView.mergeBase(root, head, target);
+            authors = root.proposalRecords().authors(head, target.id());
+            obstacle = run(head, seen);
+        }
+        this.change = Objects.requireNonNull(seen.get());
+        this.approvers = new Approvers(permit, entry, change, preview.changeId(), authors);
+    }
+
+    /** Previews the merge, and returns its obstacle. */
+    private @Nullable ConfigException run(CommitId head, AtomicReference<CommitGuard.Change> seen) {
+        try {
+            preview = results.of(() -> target(seen::set).previewMerge(head.toString()));
+            if (!preview.conflicts().isEmpty()) {
+                results.refuseHidden(preview.conflicts());
+                return new MergeConflictException(preview.conflicts());
+            }
+        } catch (ConfigException e) {
+            if (!OF_PROPOSAL.contains(RequestException.kindOf(e))) {
+                throw e;
+            }
+            return e;
+        }
+        CommitGuard.Change own = Objects.requireNonNull(seen.get());
+        return own.changesSchema() || own.firstChange(Region.ALL, Region.NONE) != null
+                ? null
+                : RequestException.conditionFailed("branch '" + entry.getInto() + "' has all changes of branch '"
+                        + entry.getBranch() + "' already; reject the proposal");
+    }
+
+    /** Returns the target for the merge. Without the private key, all callers get the same change. */
+    private ConfigBranch target(CommitGuard guard) {
+        CommitOptions merging = options.withoutKeyring().guardedBy(guard);
+        Deadline deadline = ProposalView.deadline(entry);
+        return root.branch(entry.getInto()).with(deadline == null ? merging : merging.deadline(deadline));
+    }
+
+    private record BranchChange(@Nullable ConfigDiff diff) implements CommitGuard.Change {
+        @Override
+        public boolean changesSchema() {
+            return false;
+        }
+
+        @Override
+        public @Nullable String firstChange(Region in, Region notIn) {
+            return diff == null ? null : diff.firstChange(in, notIn);
+        }
+    }
+
+    WriteResults results() {
+        return results;
+    }
+
+    @Nullable
+    CommitId base() {
+        return base;
+    }
+
+    /** Returns the id of a change without an obstacle. */
+    ChangeId changeId() {
+        return Objects.requireNonNull(preview.changeId());
+    }
+
+    /** Returns the names of those whose approvals count. */
+    List<String> approverNames() {
+        return approvers.counting().stream().map(each -> each.getApprover()).toList();
+    }
+
+    /** @param expect the change that the caller has seen; null for any */
+    void checkApproval(@Nullable ChangeId expect) {
+        String lack = approvers.whyNot(permit);
+        if (lack != null && view.head() != null) {
+            throw RequestException.forbidden(lack);
+        }
+        checkChange(expect);
+    }
+
+    /** @param expect the change that the caller has seen; null for any */
+    void checkLanding(@Nullable ChangeId expect) {
+        checkRights(change);
+        checkChange(expect);
+        if (preview.violationCount() > 0) {
+            ConfigPreview shown = shown();
+            throw new RuleViolationException(shown.violations(), shown.violationCount());
+        }
+        checkApprovals(approvers);
+    }
+
+    private void checkRights(CommitGuard.Change judged) {
+        WriteGuard guard = new WriteGuard(permit, entry.getInto(), Passage.PROPOSAL);
+        CommitOptions unused = guard.options(); // refuses a caller who may write nothing there
+        guard.judge(judged);
+    }
+
+    private void checkChange(@Nullable ChangeId expect) {
+        if (obstacle != null) {
+            throw obstacle;
+        } else if (expect != null && !expect.equals(preview.changeId())) {
+            throw new UnexpectedChangeException(expect, shown());
+        }
+    }
+
+    private void checkApprovals(Approvers rules) {
+        int missing = rules.missing();
+        if (missing > 0) {
+            throw RequestException.forbidden("proposal " + entry.getId() + " needs " + missing
+                    + (missing == 1 ? " more approval" : " more approvals") + " of its change; ask an approver");
+        }
+    }
+
+    /** Returns the target for the landing, which takes only this change, and judges it again on each head. */
+    ConfigBranch landingTarget() {
+        return target(landing -> {
+                    checkRights(landing);
+                    checkApprovals(approvers.of(landing));
+                })
+                .with(CommitOptions.standard().expect(changeId()));
+    }
+
+    boolean mayReject() {
+        return view.mayWithdraw() || approvers.hasRights(permit);
+    }
+
+    /** Returns the preview without what the caller may not read. */
+    private ConfigPreview shown() {
+        return results.preview(new ConfigPreview(
+                preview.changes(),
+                preview.conflicts().stream().filter(results::isShown).toList(),
+                preview.violations(),
+                preview.violationCount(),
+                preview.changeId()));
+    }
+
+    Review review(int changesMax) {
+        ConfigDiff diff = view.diff();
+        boolean hasMerged = preview.changeId() != null || !preview.conflicts().isEmpty();
+        return new Review(
+                view.proposal(),
+                view.head(),
+                base,
+                hasMerged || diff == null
+                        ? Outcome.previewed(shown(), changesMax)
+                        : ProposalView.changes(filter.diff(diff), changesMax),
+                change.firstChange(Region.ALL, permit.readable()) != null,
+                entry.getApprovalsList().stream()
+                        .map(each -> ProposalView.approval(each, approvers.whyVoid(each)))
+                        .toList(),
+                approvers.missing(),
+                refusal(() -> checkApproval(null)),
+                refusal(() -> checkLanding(null)),
+                mayReject());
+    }
+
+    private static @Nullable String refusal(Runnable check) {
+        try {
+            check.run();
+            return null;
+        } catch (ConfigException e) {
+            if (!OF_PROPOSAL.contains(RequestException.kindOf(e))) {
+                throw e;
+            }
+            return e.getMessage();
+        }
+    }
+}
