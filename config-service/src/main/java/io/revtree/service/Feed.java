@@ -40,5 +40,8 @@ public interface Feed {
         /** Returns the last commit that the listener is done with, or that did not concern it; null before its first state. */
         @Nullable
         CommitId position();
+
+        /** Sets the action for a server's refusal to go on for want of rights, after which no event comes. */
+        default void onRefusal(Consumer<RuntimeException> action) {}
     }
 }

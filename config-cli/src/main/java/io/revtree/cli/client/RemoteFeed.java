@@ -8,8 +8,10 @@ import io.revtree.RevisionNotFoundException;
 import io.revtree.service.Feed;
 import io.revtree.service.TreeHead;
 import io.revtree.service.WatchEvent;
+import io.revtree.service.request.RequestException;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -91,6 +93,7 @@ final class RemoteFeed implements Feed {
 
         private final Consumer<WatchEvent> listener;
         private final CountDownLatch closed = new CountDownLatch(1);
+        private final CompletableFuture<RuntimeException> refusal = new CompletableFuture<>();
         private volatile @Nullable CommitId position;
 
         // Used by the watch's thread alone.
@@ -134,6 +137,10 @@ final class RemoteFeed implements Feed {
                     }
                 });
             } catch (RuntimeException e) {
+                if (RequestException.isForbidden(e)) {
+                    close();
+                    refusal.complete(e);
+                }
                 isDeleted |= e instanceof RevisionNotFoundException && !(e instanceof PrunedRevisionException);
                 String warning = "cannot read new commits of branch '" + branch
                         + "'; will try again, no event is lost: " + e.getMessage();
@@ -202,6 +209,11 @@ final class RemoteFeed implements Feed {
         @Override
         public @Nullable CommitId position() {
             return position;
+        }
+
+        @Override
+        public void onRefusal(Consumer<RuntimeException> action) {
+            var unused = refusal.thenAccept(action);
         }
 
         /** Ends the watch, and waits for a call of the listener in another thread. */

@@ -5,6 +5,7 @@ import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.Layout.NodeFile;
+import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
@@ -17,6 +18,7 @@ import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Choices;
+import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +106,7 @@ public final class FolderExport {
         String name = name();
         List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
         Layout layout = new Layout(state.schema(), patterns, old == null ? List.of() : old.longKeys());
+        refuseHiddenParts(name, layout);
         Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, terminal);
         List<String> canonical = layout.patterns.patterns();
         Manifest unexported = new Manifest(name, canonical, null, canonical, List.of());
@@ -159,6 +163,23 @@ public final class FolderExport {
                         longKeys(names)),
                 isSameFolder);
         return new Result(name, due.size(), gone.size(), unchanged, !keepsCommit);
+    }
+
+    /**
+     * Refuses patterns that cover nodes which the caller may not read. Their files would be missing beside a commit that has them,
+     * so that the next apply by somebody else would take them for removed.
+     */
+    private void refuseHiddenParts(String name, Layout layout) {
+        if (!CommitLines.isPartial(state.commit())) {
+            return;
+        }
+        try {
+            FolderOutcome unused = plan(new Folder(name, layout.patterns.patterns(), null, Map.of()), compared -> {});
+        } catch (ConfigException e) {
+            if (RequestException.isForbidden(e)) { // rights are judged first; the rest of this plan means nothing
+                throw e;
+            }
+        }
     }
 
     private String name() {
@@ -240,13 +261,12 @@ public final class FolderExport {
     }
 
     private FolderOutcome plan(FolderFiles files) {
-        FileCounter counter = new FileCounter(terminal, "compared");
-        return tree.head()
-                .apply(
-                        files.folder(),
-                        ApplyOptions.STANDARD,
-                        new WriteOptions(null, true, null, Choices.NONE, 1_000, null),
-                        counter::reach);
+        return plan(files.folder(), new FileCounter(terminal, "compared")::reach);
+    }
+
+    private FolderOutcome plan(Folder content, IntConsumer progress) {
+        WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 1_000, null);
+        return tree.head().apply(content, ApplyOptions.STANDARD, dryRun, progress);
     }
 
     /** Writes the files that are due, and returns the names of all files. */

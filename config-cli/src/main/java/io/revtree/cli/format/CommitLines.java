@@ -10,6 +10,9 @@ public final class CommitLines {
 
     private static final int SHORT_DIGITS = 12;
 
+    /** The column for a fact that the reader may not know. */
+    private static final String HIDDEN = "-";
+
     private CommitLines() {}
 
     /** Returns the first 12 digits of the id, which are unique in practice. */
@@ -22,6 +25,16 @@ public final class CommitLines {
         return id.toString().substring(0, SHORT_DIGITS);
     }
 
+    /** Returns whether a server has sent a commit to a reader of a part of the tree, who gets no hash of the content. */
+    public static boolean isPartial(Commit commit) {
+        return commit.equals(commit.withoutRevision(commit.message()));
+    }
+
+    /** Returns whether the reader may see nothing of a commit's change, and so neither its author nor its time. */
+    public static boolean isHidden(Commit commit) {
+        return commit.equals(commit.withPlaceOnly());
+    }
+
     /** Returns a line with the short id, time, author and the first line of the message. */
     public static String line(Commit commit, Style style) {
         return String.join("\t", style.id(shortId(commit)), rest(commit, style));
@@ -30,10 +43,16 @@ public final class CommitLines {
     /** Returns the same columns, but with the whole id and the hash of the tree's content before them. */
     public static String longLine(Commit commit, Style style) {
         return String.join(
-                "\t", style.id(commit.id().toString()), commit.revision().toString(), rest(commit, style));
+                "\t",
+                style.id(commit.id().toString()),
+                isPartial(commit) ? HIDDEN : commit.revision().toString(),
+                rest(commit, style));
     }
 
     private static String rest(Commit commit, Style style) {
+        if (isHidden(commit)) {
+            return String.join("\t", HIDDEN, HIDDEN, "(hidden)");
+        }
         return String.join(
                 "\t", style.time(commit.time()), Text.plain(commit.author()), Text.plain(firstLine(commit.message())));
     }

@@ -71,7 +71,7 @@ public final class EventLines {
         out.line(JsonLine.of(line -> {
             line.name("commit").value(commit.id().toString());
             line.name("time").value(commit.time().toString());
-            String age = out.style().age(commit.time());
+            String age = CommitLines.isHidden(commit) ? null : out.style().age(commit.time());
             if (age != null) {
                 line.name("age").value(age);
             }

@@ -4,6 +4,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.FirstChanges;
@@ -43,6 +44,10 @@ public final class ShowCommand extends ServiceCommand {
             Commit commit = tree.at(rev.isEmpty() ? null : rev).commit();
             out.line("commit " + commit.id());
             commit.parents().forEach(parent -> out.line("parent " + parent));
+            if (CommitLines.isHidden(commit)) {
+                out.line("-- you may read nothing that this commit has changed");
+                return;
+            }
             out.line("author " + Text.plain(commit.author()));
             out.line("time   " + commit.time());
             commit.message().lines().forEach(line -> out.line("    " + Text.plain(line)));

@@ -1,7 +1,6 @@
 package io.revtree.cli.read;
 
 import io.revtree.CommitId;
-import io.revtree.Registration;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.EventLines;
@@ -75,15 +74,18 @@ public final class WatchCommand extends ServiceCommand {
             EventLines lines =
                     new EventLines(pattern, new TreeJson(tree.service()), out, limit == null ? Long.MAX_VALUE : limit);
             try (PipeMonitor pipe = new PipeMonitor();
-                    Registration registration = feed.watch(
+                    Feed.Watch watch = feed.watch(
                             start(feed, tree),
                             event -> end.unlessFails(() -> {
                                 if (!lines.print(event)) {
                                     end.end();
                                 }
                             }))) {
+                watch.onRefusal(refusal -> end.unlessFails(() -> {
+                    throw refusal;
+                }));
                 pipe.onReaderGone(end::end);
-                end.await(registration);
+                end.await(watch);
             }
         }
     }

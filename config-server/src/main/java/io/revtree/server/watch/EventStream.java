@@ -112,19 +112,23 @@ final class EventStream {
 
     /**
      * Sends the position of the watch, without data: clients and proxies see that the connection lives, and a client
-     * that reconnects does not begin at an event of long ago. Ends the stream instead if the login has ended, or
-     * the right to read its pattern.
+     * that reconnects does not begin at an event of long ago. Ends the stream instead if the login has ended.
      */
     void beat() {
+        if (admission.caller().isLoggedIn()) {
+            sendPosition();
+        } else {
+            refuse(401, LOGIN_ENDED);
+        }
+    }
+
+    /** Ends the stream if its caller may no longer read its pattern. The feed has sent no event since then. */
+    void closeIfForbidden() {
         try {
-            if (!admission.caller().isLoggedIn()) {
-                refuse(401, LOGIN_ENDED);
-            } else if (!feed.isPermitted()) {
+            if (admission.permit().isByRules() && !feed.isPermitted()) {
                 refuse(403, "the watch ends, since its caller may no longer read " + pattern);
-            } else {
-                sendPosition();
             }
-        } catch (RuntimeException e) { // of the application's policy; the client meets it when it connects again
+        } catch (RuntimeException e) { // of the policy or the store; the client meets it when it connects again
             close();
         }
     }

@@ -23,7 +23,7 @@ public final class Watches implements AutoCloseable {
 
     private static final int STREAMS_MAX = 10_000;
 
-    /** The longest time between two looks at whether the watched branches exist; any process can delete one. */
+    /** The longest time between two looks at whether the watched branches exist and their callers may read on. */
     private static final long CHECK_MILLIS_MAX = 1_000;
 
     /** Number of watched branches from which one list of all branches is cheaper than a look at each. */
@@ -51,7 +51,7 @@ public final class Watches implements AutoCloseable {
     /** Sends heart-beats from now on, with this time between them. */
     public void start(Scheduler scheduler, long millis) {
         long pause = Math.max(1, Math.min(millis, CHECK_MILLIS_MAX));
-        var unused = checks.scheduleWithFixedDelay(this::closeDeleted, pause, pause, TimeUnit.MILLISECONDS);
+        var unused = checks.scheduleWithFixedDelay(this::check, pause, pause, TimeUnit.MILLISECONDS);
         scheduleBeat(scheduler, millis);
     }
 
@@ -64,6 +64,11 @@ public final class Watches implements AutoCloseable {
             streams.forEach(EventStream::beat);
             scheduleBeat(scheduler, millis);
         }
+    }
+
+    private void check() {
+        streams.forEach(EventStream::closeIfForbidden);
+        closeDeleted();
     }
 
     /** Ends the streams whose branch was deleted, of which a feed tells its listeners nothing. */
