@@ -10,6 +10,7 @@ import io.revtree.server.http.Reply;
 import io.revtree.server.http.Route;
 import io.revtree.server.http.SiteGuard;
 import io.revtree.server.login.Admissions;
+import io.revtree.server.oidc.CodeFlow;
 import io.revtree.server.page.PageResource;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
@@ -42,6 +43,7 @@ final class HttpApi extends Handler.Abstract {
     private final Limits limits;
     private final Routes routes;
     private final LoginResource login;
+    private final CodeFlow codeFlow;
     private final Readiness readiness;
     private final HttpResponses responses;
     private final BodyCosts costs;
@@ -52,6 +54,7 @@ final class HttpApi extends Handler.Abstract {
             Limits limits,
             Routes routes,
             LoginResource login,
+            CodeFlow codeFlow,
             Readiness readiness,
             HttpResponses responses) {
         this.site = site;
@@ -59,6 +62,7 @@ final class HttpApi extends Handler.Abstract {
         this.limits = limits;
         this.routes = routes;
         this.login = login;
+        this.codeFlow = codeFlow;
         this.readiness = readiness;
         this.responses = responses;
         this.costs = new BodyCosts(limits.memory().workBytesMax());
@@ -73,7 +77,7 @@ final class HttpApi extends Handler.Abstract {
 
     /** Returns the name of a path in metrics. */
     String route(String path) {
-        return PageResource.has(path) ? "page" : routes.of(path);
+        return PageResource.has(path) ? "page" : routes.of(CodeFlow.has(path) ? LoginResource.CODE_PATH : path);
     }
 
     @Override
@@ -109,6 +113,9 @@ final class HttpApi extends Handler.Abstract {
         }
         if (path.equals("/livez") || path.equals("/readyz")) {
             return Reply.text("text/plain", "ok\n");
+        }
+        if (CodeFlow.has(path)) {
+            return codeFlow.answer(path, request, response);
         }
         boolean isMistyped =
                 PageResource.isForBrowser(request) && routes.of(path).equals(Routes.OTHER);

@@ -13,6 +13,8 @@ import io.revtree.server.login.CertificateLogin;
 import io.revtree.server.login.Login;
 import io.revtree.server.login.Logins;
 import io.revtree.server.login.Sessions;
+import io.revtree.server.oidc.CodeFlow;
+import io.revtree.server.oidc.Issuers;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
 import io.revtree.server.resource.StoreResource;
@@ -36,6 +38,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -205,6 +208,8 @@ public final class RevtreeServer implements AutoCloseable {
         private long stopMillis = TimeUnit.SECONDS.toMillis(30);
         private long stopIdleMillis = TimeUnit.SECONDS.toMillis(1);
         private long beatMillis = TimeUnit.SECONDS.toMillis(10);
+        private InstantSource issuerTime = InstantSource.system();
+        private Duration issuerPatience = Issuers.PATIENCE;
 
         private Builder(ConfigRoot root) {
             this.root = root;
@@ -506,6 +511,13 @@ public final class RevtreeServer implements AutoCloseable {
             return this;
         }
 
+        /** Sets the clock for the tokens of issuers, and how long a request waits for an issuer. */
+        Builder issuerTime(InstantSource time, Duration patience) {
+            issuerTime = time;
+            issuerPatience = patience;
+            return this;
+        }
+
         /** Sets the time between the heart-beats of watches. */
         Builder beatMillis(long millis) {
             beatMillis = millis;
@@ -534,6 +546,7 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
                         + " file binds; leave out no-login, and give each caller a token");
             }
+            Issuers trusted = new Issuers(issuers == null ? List::of : issuers, issuerTime, issuerPatience);
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");
             threads.setDaemon(true);
@@ -560,14 +573,16 @@ public final class RevtreeServer implements AutoCloseable {
             jetty.addConnector(connector);
 
             Sessions sessions = new Sessions();
-            logins.add(0, sessions);
-            Logins callers = new Logins(logins);
+            logins.addAll(0, List.of(sessions, trusted));
+            Logins callers =
+                    new Logins(logins.stream().map(trusted::reservingNames).toList());
             SiteGuard site = new SiteGuard(Set.copyOf(hosts), Set.copyOf(origins));
             MemoryBudget budget = new MemoryBudget(heapBytes, memoryWaitMillis, () -> jetty);
             Limits limits = new Limits(jetty, budget, new BodyLimit(bodyBytesMax, bodyBytesPerSecond));
             RootService service = new RootService(root, isStrict);
             AuditLog audit = new AuditLog(isBehindProxy, metrics == null ? event -> {} : metrics.auditCounter());
-            Access access = new Access(root, policies, known::current);
+            Access access =
+                    new Access(root, policies, earlier -> trusted.hasRemoved(earlier) ? null : known.current(earlier));
             Admissions admissions = new Admissions(root, callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches();
@@ -579,7 +594,8 @@ public final class RevtreeServer implements AutoCloseable {
                     storeResource,
                     metrics == null ? null : metrics::scrape);
             HttpResponses responses = new HttpResponses(site, limits, service, audit);
-            HttpApi api = new HttpApi(site, admissions, limits, routes, login, readiness, responses);
+            CodeFlow codeFlow = new CodeFlow(trusted, sessions, audit);
+            HttpApi api = new HttpApi(site, admissions, limits, routes, login, codeFlow, readiness, responses);
             GrpcHandler grpc = new GrpcHandler(jetty, site, admissions, limits, audit, watches, readiness::isReady);
             Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
             jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols)));

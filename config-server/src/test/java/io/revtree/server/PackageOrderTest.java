@@ -24,6 +24,7 @@ class PackageOrderTest {
             SERVER + ".policy",
             SERVER + ".watch",
             SERVER + ".http",
+            SERVER + ".oidc",
             SERVER + ".schema",
             SERVER + ".message",
             SERVER + ".proposal",

@@ -7,6 +7,7 @@ import io.revtree.service.access.Identity;
 import io.revtree.service.request.WriteOptions;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sender of a request.
@@ -16,8 +17,25 @@ import java.util.function.BooleanSupplier;
  * @param byCookie whether a cookie proves this, which browsers also send with requests of other pages
  * @param login returns whether the login that proves this still holds
  * @param isAnonymous whether the server lets everybody in under this name
+ * @param ofIssuer the identity that an issuer has proven; null for all other callers
  */
-public record Caller(String name, Role role, boolean byCookie, BooleanSupplier login, boolean isAnonymous) {
+public record Caller(
+        String name,
+        Role role,
+        boolean byCookie,
+        BooleanSupplier login,
+        boolean isAnonymous,
+        @Nullable Identity ofIssuer) {
+
+    /** Creates a caller without an issuer. */
+    public Caller(String name, Role role, boolean byCookie, BooleanSupplier login, boolean isAnonymous) {
+        this(name, role, byCookie, login, isAnonymous, null);
+    }
+
+    /** Creates the user of an issuer. */
+    public Caller(Identity ofIssuer, BooleanSupplier login) {
+        this(ofIssuer.name(), Role.WRITE, false, login, false, ofIssuer);
+    }
 
     /** Creates a caller who has proven the name. */
     public Caller(String name, Role role, boolean byCookie, BooleanSupplier login) {
@@ -29,8 +47,16 @@ public record Caller(String name, Role role, boolean byCookie, BooleanSupplier l
         this(name, role, byCookie, () -> true);
     }
 
+    /** Returns this caller in a session, whose login also ends with that session. */
+    Caller inSession(BooleanSupplier lasts) {
+        return new Caller(name, role, true, () -> lasts.getAsBoolean() && isLoggedIn(), isAnonymous, ofIssuer);
+    }
+
     /** Returns this caller as rights know it. */
     public Identity identity() {
+        if (ofIssuer != null) {
+            return ofIssuer;
+        }
         return new Identity(
                 name, isAnonymous ? Identity.Ceiling.ANONYMOUS_ADMIN : Identity.Ceiling.valueOf(role.name()));
     }

@@ -2,15 +2,18 @@ package io.revtree.server.login;
 
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logins of browsers: a cookie for each, which the page gets for a token or for the code that the command line prints.
- * They end when the user logs out, with the token, or else with the server. Thread-safe.
+ * Logins of browsers: a cookie for each, which the page gets for a token, for the code that the command line prints, or
+ * from an issuer. They end when the user logs out, with the token, or else with the server. Thread-safe.
  */
 public final class Sessions implements Login {
 
@@ -21,11 +24,23 @@ public final class Sessions implements Login {
 
     private final SecureRandom random = new SecureRandom();
 
-    /** The callers by their cookies, the oldest first; guarded by itself. */
-    private final Map<String, Caller> callers = new LinkedHashMap<>();
+    /** The sessions by their cookies, the oldest first; guarded by itself. */
+    private final Map<String, Entry> sessions = new LinkedHashMap<>();
 
     private @Nullable String code;
     private @Nullable Caller codeCaller;
+
+    /** The login behind a cookie. */
+    @FunctionalInterface
+    public interface Session {
+
+        /** Returns the caller for one request; null if the login has ended. */
+        @Nullable
+        Caller caller();
+    }
+
+    /** A session with the name of its issuer, which is empty for the server's own logins. */
+    private record Entry(String issuer, Session session) {}
 
     /** Returns a new code, with which one browser can log in once. */
     public synchronized String newCode(Caller caller) {
@@ -46,23 +61,33 @@ public final class Sessions implements Login {
         return caller;
     }
 
-    /** Begins a session, and returns the value of its cookie. */
+    /** Begins a session that ends with the login of a caller, and returns the value of its cookie. */
     public String begin(Caller caller) {
+        return begin(caller.identity().issuer(), () -> caller.isLoggedIn() ? caller : null);
+    }
+
+    /** Begins a session, and returns the value of its cookie. */
+    public String begin(@Nullable String issuer, Session session) {
         String cookie = secret();
-        synchronized (callers) {
-            if (callers.size() >= SESSIONS_MAX) {
-                callers.remove(callers.keySet().iterator().next());
+        synchronized (sessions) {
+            if (sessions.size() >= SESSIONS_MAX) {
+                makeRoom();
             }
-            callers.put(
-                    cookie,
-                    new Caller(
-                            caller.name(),
-                            caller.role(),
-                            true,
-                            () -> callerOf(cookie) != null && caller.isLoggedIn(),
-                            caller.isAnonymous()));
+            sessions.put(cookie, new Entry(Objects.requireNonNullElse(issuer, ""), session));
         }
         return cookie;
+    }
+
+    /** Ends the oldest session of the issuer that has the most. Anybody has tokens of a public issuer, and must not log others out. */
+    private void makeRoom() {
+        Map<String, Long> counts =
+                sessions.values().stream().collect(Collectors.groupingBy(Entry::issuer, Collectors.counting()));
+        String largest =
+                Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        sessions.entrySet().stream()
+                .filter(one -> one.getValue().issuer.equals(largest))
+                .findFirst()
+                .ifPresent(oldest -> sessions.remove(oldest.getKey()));
     }
 
     private String secret() {
@@ -78,8 +103,8 @@ public final class Sessions implements Login {
 
     /** Ends the sessions whose cookies a request has. */
     public void end(Request request) {
-        synchronized (callers) {
-            SessionCookie.values(request).forEach(callers::remove);
+        synchronized (sessions) {
+            SessionCookie.values(request).forEach(sessions::remove);
         }
     }
 
@@ -89,18 +114,19 @@ public final class Sessions implements Login {
             return null;
         }
         for (String cookie : SessionCookie.values(request)) {
-            Caller caller = callerOf(cookie);
-            if (caller != null && caller.isLoggedIn()) {
+            Entry entry = entryOf(cookie);
+            Caller caller = entry == null ? null : entry.session.caller();
+            if (caller != null) {
                 request.setAttribute(IN_SESSION, true);
-                return caller;
+                return caller.inSession(() -> entryOf(cookie) != null);
             }
         }
         return null;
     }
 
-    private @Nullable Caller callerOf(String cookie) {
-        synchronized (callers) {
-            return callers.get(cookie);
+    private @Nullable Entry entryOf(String cookie) {
+        synchronized (sessions) {
+            return sessions.get(cookie);
         }
     }
 }
