@@ -81,6 +81,7 @@ class DeadlineMetricsTest {
         String refused = add("b", Duration.ofHours(2));
         writer.confirmations().confirm(add("c", Duration.ofHours(2)));
         add("d", Duration.ofMinutes(10));
+        writer.close(); // or its keeper could record an end first
 
         for (int i = 0; i < 2; i++) {
             watcher.confirmations().confirm(kept);
