@@ -10,6 +10,7 @@ import io.revtree.cli.admin.ServeCommand;
 import io.revtree.cli.admin.TokenCommand;
 import io.revtree.cli.admin.UpgradeCommand;
 import io.revtree.cli.admin.VerifyCommand;
+import io.revtree.cli.admin.access.AccessCommand;
 import io.revtree.cli.admin.reconcile.ReconcileCommand;
 import io.revtree.cli.admin.schema.InitCommand;
 import io.revtree.cli.admin.schema.KeygenCommand;
@@ -150,6 +151,7 @@ final class Revtree implements Program, Runnable {
         COMMANDS.put("token", TokenCommand.class);
         COMMANDS.put("login", LoginCommand.class);
         COMMANDS.put("logout", LogoutCommand.class);
+        COMMANDS.put("access", AccessCommand.class);
         COMMANDS.put("keygen", KeygenCommand.class);
         COMMANDS.put("rekey", RekeyCommand.class);
         COMMANDS.put("copy", CopyCommand.class);

@@ -37,6 +37,7 @@ class PackageOrderTest {
             CLI + ".edit",
             CLI + ".admin.schema",
             CLI + ".admin.reconcile",
+            CLI + ".admin.access",
             CLI + ".admin",
             CLI + ".completion",
             CLI + ".demo",

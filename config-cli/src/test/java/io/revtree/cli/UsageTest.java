@@ -67,6 +67,7 @@ class UsageTest {
                 "resume",
                 "login",
                 "logout",
+                "access",
                 "keygen",
                 "rekey",
                 "copy",

@@ -69,6 +69,7 @@ class ShellParityTest {
             "token",
             "login",
             "logout",
+            "access",
             "keygen",
             "rekey",
             "copy",

@@ -150,6 +150,7 @@ final class Completer {
         return switch (argument.paramLabel()) {
             case "FILE", "DIR", "DIR|FILE", "PROGRAM", "COMMAND [ARGUMENT...]" -> List.of(FILES);
             case "COMMAND" -> commands(word);
+            case "check" -> matching(word, Stream.of("check"), name -> name, name -> "");
             case "BRANCH" -> inTree(word, tree -> refs(tree, RefKind.BRANCH, word));
             case "TAG" -> inTree(word, tree -> refs(tree, RefKind.TAG, word));
             case "REV", "FROM", "TO" ->

@@ -67,12 +67,16 @@ public final class CommandEnd implements AutoCloseable {
 
     /** Waits for the end, closes what the command had open, and throws the exception that ended it, if any. */
     public void await(Registration open) {
+        boolean isInterrupted = false;
         try {
             over.await();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            isInterrupted = true; // set again below, since a server waits while it stops
         }
         open.close();
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
         RuntimeException because = fault;
         if (because != null) {
             throw because;

@@ -1,0 +1,182 @@
+package io.revtree.cli.admin.access;
+
+import com.google.protobuf.DynamicMessage;
+import io.revtree.ConfigRoot;
+import io.revtree.Schema;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Text;
+import io.revtree.server.BrokenAccessFileException;
+import io.revtree.server.policy.AccessRules;
+import io.revtree.server.policy.AccessRules.Protect;
+import io.revtree.server.policy.AccessRules.Rule;
+import io.revtree.server.policy.AccessText;
+import io.revtree.server.policy.RulesReader;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Patterns;
+import io.revtree.service.request.RefKind;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code access} command, which checks an access file and explains its decisions. */
+@Command(
+        name = "access",
+        description = {
+            "Check an access file for revtree serve, and explain its decisions.",
+            "The patterns are checked against the schema of the tree. With a caller, the command names the rules that"
+                    + " hold for it; with a path too, it explains each right there. It ends with 1 if the file is broken."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree access check access.yaml",
+            "  revtree access check access.yaml /devices/olt-01 --who token:anna --require write",
+            "  revtree access check access.yaml /devices --who user:corp/ben --who group:corp/netops"
+        })
+public final class AccessCommand extends ServiceCommand {
+
+    @Parameters(index = "0", paramLabel = "check", description = "The action; there is no other.")
+    private String action = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The access file.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private Path file;
+
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "The node or container for which to explain the caller's rights. It need not exist.")
+    private @Nullable String path;
+
+    @Mixin
+    private CallerOptions caller = new CallerOptions();
+
+    @Option(
+            names = "--require",
+            paramLabel = "RIGHT",
+            description = "End with 1 unless the caller may read, write, reveal or approve the path.")
+    private @Nullable String required;
+
+    @Option(names = "--no-schema", description = "Check without a tree. A pattern can then be wrong and pass.")
+    private boolean withoutSchema;
+
+    @Override
+    protected void run(Output out) {
+        checkArguments();
+        Right right = requiredRight();
+        if (withoutSchema) {
+            report(read(null), out);
+            return;
+        }
+        Schema schema;
+        String branch;
+        Set<String> branches;
+        try (TreeConnection tree = address().open(null, null, this::note)) {
+            schema = tree.head().schema();
+            branch = Objects.requireNonNullElse(namedBranch(), tree.branch());
+            branches = tree.service().refs(RefKind.BRANCH).keySet();
+        }
+        // Rights follow from the schema alone, so an empty tree decides as the real one does.
+        try (KvStore memory = KvStores.open("memory:");
+                ConfigRoot empty = ConfigRoot.builder(
+                                memory, schema.toBuilder().rules(false).build())
+                        .create(DynamicMessage.getDefaultInstance(schema.root()))) {
+            AccessRules rules = read(new Patterns(empty));
+            noteIdleProtections(rules, branches);
+            if (path == null) {
+                report(rules, out);
+                return;
+            }
+            String place = empty.head().canonicalPath(path).toString();
+            Identity identity = caller.identity(rules.issuers());
+            Decision decision = new Decision(empty, rules, identity, branch, place);
+            printRules(rules, identity, out);
+            for (Right each : Right.values()) {
+                print(each.key(), decision.explain(each), out);
+            }
+            print("protected", decision.explainProtection(), out);
+            if (right != null && !decision.has(right)) {
+                out.flush();
+                throw new CommandFault("the caller may not " + right.key() + " " + place + " on branch " + branch);
+            }
+        }
+    }
+
+    private void checkArguments() {
+        if (!action.equals("check")) {
+            throw usage("there is no action " + action + "; write revtree access check FILE");
+        }
+        if (path != null && !caller.isGiven()) {
+            throw usage("the caller is missing; add --who, such as --who token:anna");
+        }
+        if (path != null && withoutSchema) {
+            throw usage("the rights at a path depend on the schema; leave out --no-schema");
+        }
+        if (path == null && (required != null || namedBranch() != null)) {
+            throw usage((required != null ? "--require" : "--branch") + " is about a path; add one behind the file");
+        }
+    }
+
+    private @Nullable Right requiredRight() {
+        return required == null
+                ? null
+                : Arrays.stream(Right.values())
+                        .filter(right -> right.key().equals(required))
+                        .findFirst()
+                        .orElseThrow(() -> usage("--require is read, write, reveal or approve, not " + required));
+    }
+
+    private AccessRules read(@Nullable Patterns patterns) {
+        try {
+            return RulesReader.read(file, AccessText.read(file).decode(), patterns);
+        } catch (BrokenAccessFileException e) {
+            e.problems().forEach(terminal()::errorLine);
+            throw new CommandFault("the access file is broken; a server would not take it", e);
+        }
+    }
+
+    /** A protection may be meant for a later branch, but a misspelled one protects nothing. */
+    private void noteIdleProtections(AccessRules rules, Set<String> branches) {
+        for (Protect each : rules.protects()) {
+            String name = each.protection().branch();
+            if (!name.contains("*") && !branches.contains(name)) {
+                note(Text.plain("line " + each.line() + " protects the branch " + name + ", which does not exist"));
+            }
+        }
+    }
+
+    private void report(AccessRules rules, Output out) {
+        if (caller.isGiven()) {
+            printRules(rules, caller.identity(rules.issuers()), out);
+        } else {
+            out.line(Text.plain(file + " is good: " + Text.count(rules.issuers().size(), "issuer", "issuers") + ", "
+                    + Text.count(rules.rules().size(), "rule", "rules") + ", "
+                    + Text.count(rules.protects().size(), "protection", "protections")));
+        }
+    }
+
+    private static void printRules(AccessRules rules, Identity caller, Output out) {
+        List<Integer> lines = rules.rules().stream()
+                .filter(rule -> rule.matches(caller))
+                .map(Rule::line)
+                .toList();
+        print("rules", lines.isEmpty() ? "none holds for this caller" : Decision.named(lines), out);
+    }
+
+    private static void print(String subject, String answer, Output out) {
+        out.line(Text.plain("%-11s%s".formatted(subject, answer)));
+    }
+}

@@ -1,0 +1,138 @@
+package io.revtree.cli.admin.access;
+
+import io.revtree.ConfigRoot;
+import io.revtree.Region.Extent;
+import io.revtree.cli.terminal.Text;
+import io.revtree.server.policy.AccessRules;
+import io.revtree.server.policy.AccessRules.Protect;
+import io.revtree.server.policy.AccessRules.Rule;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.access.Allowed;
+import io.revtree.service.access.Audit;
+import io.revtree.service.access.Grant;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Identity.Ceiling;
+import io.revtree.service.access.Protection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The rights of one caller at one place, with their reasons. Each answer is that of the server's own {@link Access}. The rules behind it
+ * are found by asking that again with one rule at a time.
+ */
+final class Decision {
+
+    private static final Identity WRITER = new Identity("", Ceiling.WRITE);
+
+    private final ConfigRoot root;
+    private final AccessRules file;
+    private final Identity caller;
+    private final String branch;
+    private final String path;
+    private final Allowed allowed;
+
+    /** The rules for the caller, each with the rights that it alone would give on any branch. */
+    private final Map<Rule, Allowed> byRule = new LinkedHashMap<>();
+
+    Decision(ConfigRoot root, AccessRules file, Identity caller, String branch, String path) {
+        this.root = root;
+        this.file = file;
+        this.caller = caller;
+        this.branch = branch;
+        this.path = path;
+        this.allowed = ask(file, caller);
+        for (Rule rule : file.rules()) {
+            if (rule.matches(caller)) {
+                Grant own = rule.grant();
+                Grant anywhere = new Grant(own.read(), own.write(), own.reveal(), own.approve(), Grant.ALL_BRANCHES);
+                byRule.put(rule, ask(anybody -> List.of(anywhere), WRITER));
+            }
+        }
+    }
+
+    private Allowed ask(AccessPolicy policy, Identity who) {
+        return new Access(root, () -> policy, same -> same)
+                .permit(who, Audit.NONE)
+                .allowed(branch, path);
+    }
+
+    /** Returns whether the caller has a right on the own fields of the node, or on everything in the container. */
+    boolean has(Right right) {
+        return right.usable(allowed).hasPlace();
+    }
+
+    /** Returns the answer for a right, and its reason. */
+    String explain(Right right) {
+        Extent extent = right.usable(allowed);
+        if (caller.ceiling() == Ceiling.ADMIN) {
+            return words(extent) + ": admins need no rule";
+        }
+        List<Integer> matching = lines(right, rule -> true);
+        List<Integer> holding =
+                lines(right, rule -> right != Right.WRITE || rule.grant().writesOn(branch));
+        if (extent != Extent.NONE) {
+            return words(extent) + ": " + named(holding);
+        }
+        if (matching.isEmpty()) {
+            return "no: no rule grants it";
+        }
+        if (holding.isEmpty()) {
+            return "no: branch " + branch + " is not among the branches of " + named(matching);
+        }
+        return "no: " + (right.granted(allowed) == Extent.NONE ? "the role is read" : "the caller may not read it")
+                + ", in spite of " + named(holding);
+    }
+
+    private List<Integer> lines(Right right, Predicate<Rule> holds) {
+        return byRule.entrySet().stream()
+                .filter(each -> right.granted(each.getValue()) != Extent.NONE && holds.test(each.getKey()))
+                .map(each -> each.getKey().line())
+                .toList();
+    }
+
+    /** Returns whether a change of the place needs a proposal, and why. */
+    String explainProtection() {
+        if (allowed.protect() == Extent.NONE) {
+            return "no";
+        }
+        return words(allowed.protect()) + ": "
+                + file.protects().stream()
+                        .filter(each -> ask(alone(each), WRITER).protect() != Extent.NONE)
+                        .map(each -> Text.count(each.protection().approvals(), "approval", "approvals") + " by line "
+                                + each.line())
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static AccessPolicy alone(Protect protect) {
+        return new AccessPolicy() {
+            @Override
+            public List<Grant> grants(Identity caller) {
+                return List.of();
+            }
+
+            @Override
+            public List<Protection> protections() {
+                return List.of(protect.protection());
+            }
+        };
+    }
+
+    private static String words(Extent extent) {
+        return switch (extent) {
+            case NONE -> "no";
+            case BELOW -> "only some nodes below it";
+            case NODE -> "yes, but not all nodes below it";
+            case ALL -> "yes";
+        };
+    }
+
+    /** Returns the words for some lines of the file. */
+    static String named(List<Integer> lines) {
+        return (lines.size() == 1 ? "line " : "lines ")
+                + lines.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

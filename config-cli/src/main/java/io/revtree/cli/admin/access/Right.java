@@ -1,0 +1,33 @@
+package io.revtree.cli.admin.access;
+
+import io.revtree.Region.Extent;
+import io.revtree.service.access.Allowed;
+import java.util.Locale;
+
+/** The rights that a rule can give. */
+enum Right {
+    READ,
+    WRITE,
+    REVEAL,
+    APPROVE;
+
+    /** Returns the key of this right in an access file. */
+    String key() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the share of a place that patterns give this right. */
+    Extent granted(Allowed allowed) {
+        return switch (this) {
+            case READ -> allowed.read();
+            case WRITE -> allowed.write();
+            case REVEAL -> allowed.reveal();
+            case APPROVE -> allowed.approve();
+        };
+    }
+
+    /** Returns the share of a place at which the right is of use: nobody reveals or approves a node without reading it. */
+    Extent usable(Allowed allowed) {
+        return granted(allowed).compareTo(allowed.read()) <= 0 ? granted(allowed) : allowed.read();
+    }
+}

@@ -1,0 +1,185 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests for {@code access check} and {@code serve --access}, with the examples of docs/access.md. */
+class AccessCommandTest {
+
+    private static final String EXAMPLE = "../examples/access.yaml";
+
+    @TempDir
+    private static Path folder;
+
+    private static CommandLineRun revtree;
+    private static String issuers;
+
+    @BeforeAll
+    static void createTree() throws IOException {
+        revtree = new CommandLineRun(folder).init();
+        Path network = revtree.file("network.json", """
+                {"adapters": [{"id": "olt-xgs"}], "devices": [{"id": "olt-01"}, {"id": "olt-02"}, {"id": "onu-01-00"}]}
+                """);
+        revtree.run("import", network.toString()).succeeds();
+        issuers = revtree.file("issuers.yaml", blocks("yaml").get(1)).toString();
+        revtree.file("broken.yaml", blocks("yaml").get(2));
+    }
+
+    private static List<String> blocks(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/access.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    /** Runs the commands of a transcript, and compares what they print. */
+    private static void replay(CommandLineRun shell, String transcript) {
+        StringBuilder printed = new StringBuilder();
+        for (String line :
+                transcript.lines().filter(each -> each.startsWith("$ ")).toList()) {
+            CommandLineRun.Result result = shell.run(Stream.of(ShownCommand.arguments(line))
+                    .map(word ->
+                            word.equals("broken.yaml") ? folder.resolve(word).toString() : word)
+                    .map(word -> word.startsWith("examples/") ? "../" + word : word)
+                    .toArray(String[]::new));
+            assertThat(result.code()).as(line).isEqualTo(result.err().isEmpty() ? 0 : 1);
+            printed.append(line).append('\n').append(result.out()).append(result.err());
+        }
+        assertThat(printed.toString().replace(folder + "/", "").replace("../", ""))
+                .isEqualTo(transcript);
+    }
+
+    private static CommandLineRun.Result check(String file, String arguments) {
+        return revtree.run(Stream.concat(Stream.of("access", "check", file), Stream.of(arguments.split(" ")))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void theManualShowsTheFileOfTheExampleNetwork() throws IOException {
+        assertThat(blocks("yaml").get(0)).isEqualTo(Files.readString(Path.of(EXAMPLE)));
+    }
+
+    @Test
+    void theChecksOfTheManualPrintWhatItShows() throws IOException {
+        assertThat(blocks("console").subList(1, 3)).allSatisfy(transcript -> replay(revtree, transcript));
+    }
+
+    @Test
+    void aServerEnforcesTheFileAndGivesItsSchemaToTheCheck() throws IOException {
+        String tokens = folder.resolve("tokens").toString();
+        String token = revtree.run("token", "bologna", "--role", "write", "--tokens", tokens)
+                .lines()
+                .get(0);
+        try (RunningCommand server = revtree.start("serve", "--listen", "0", "--tokens", tokens, "--access", EXAMPLE)) {
+            server.awaitPrinted("?code=");
+            String url = Pattern.compile("http://127\\.0\\.0\\.1:\\d+(?=/login)")
+                    .matcher(server.printed())
+                    .results()
+                    .map(MatchResult::group)
+                    .findFirst()
+                    .orElseThrow();
+            CommandLineRun client = new CommandLineRun(folder)
+                    .with("REVTREE_STORE", "")
+                    .with("REVTREE_SERVER", url)
+                    .with("REVTREE_TOKEN", token);
+
+            assertThat(blocks("console")).hasSize(3).allSatisfy(transcript -> replay(client, transcript));
+        }
+    }
+
+    @Test
+    void aBrokenFileOrAServerWithoutLoginsStopsTheStart() {
+        String tokens = folder.resolve("tokens").toString();
+        String broken = folder.resolve("broken.yaml").toString();
+
+        CommandLineRun.Result start = revtree.run("serve", "--listen", "0", "--tokens", tokens, "--access", broken);
+
+        assertThat(start.code()).isEqualTo(1);
+        assertThat(start.err().lines()).hasSize(5).last().asString().contains("the server does not start");
+        revtree.run("serve", "--listen", "0", "--tokens", tokens, "--access", EXAMPLE, "--no-login")
+                .fails(2, "leave out no-login");
+    }
+
+    @Test
+    void aCallerOfAnIssuerIsDescribedByItsUserGroupsAndClaims() {
+        check(issuers, "--who user:corp/dora --who group:corp/bologna").prints("rules      line 5");
+        check(issuers, "--who user:corp/carla").prints("rules      line 5");
+        check(issuers, "--claim github/ref=refs/heads/main --claim github/repository_id=123")
+                .prints("rules      line 7");
+        check(issuers, "--claim github/ref=refs/heads/main").prints("rules      none holds for this caller");
+    }
+
+    @Test
+    void theRoleIsACeilingAndAdminsNeedNoRule() {
+        assertThat(check(EXAMPLE, "/devices/x --who token:anna --role read").lines())
+                .contains(
+                        "write      no: the role is read, in spite of line 7",
+                        "reveal     yes, but not all nodes below it: line 7");
+        assertThat(check(EXAMPLE, "/ --who token:root --role admin").lines())
+                .contains(
+                        "write      yes: admins need no rule",
+                        "protected  only some nodes below it: 1 approval by line 14");
+    }
+
+    @Test
+    void aRequiredRightThatHoldsOnlyBelowThePathEndsWith1() {
+        CommandLineRun.Result result = check(EXAMPLE, "/devices/x --who token:monitor --require read");
+
+        assertThat(result.out()).contains("read       only some nodes below it: line 11\n");
+        assertThat(result.err()).contains("the caller may not read /devices/x on branch main");
+        assertThat(result.code()).isEqualTo(1);
+        check(EXAMPLE, "/devices/x/ports --who token:monitor --require read").succeeds();
+    }
+
+    @Test
+    void aRightToRevealIsOfNoUseWithoutReadingAndAMisspelledBranchIsNoted() {
+        Path file = revtree.file("odd.yaml", """
+                rules: [{who: token:a, reveal: /**}]
+                protect: [{branch: mian, paths: /**}]
+                """);
+
+        CommandLineRun.Result result = check(file.toString(), "/ --who token:a");
+
+        assertThat(result.out()).contains("reveal     no: the caller may not read it, in spite of line 1\n");
+        assertThat(result.err()).isEqualTo("revtree: line 2 protects the branch mian, which does not exist\n");
+        assertThat(result.code()).isZero();
+    }
+
+    @Test
+    void withoutASchemaNoTreeIsNeeded() {
+        CommandLineRun bare = new CommandLineRun(folder).with("REVTREE_STORE", "");
+
+        bare.run("access", "check", EXAMPLE).fails(2, "no store was given");
+        assertThat(bare.run("access", "check", EXAMPLE, "--no-schema").lines())
+                .singleElement()
+                .asString()
+                .contains("is good");
+    }
+
+    @Test
+    void wrongArgumentsAreExplained() {
+        revtree.run("access", "test", EXAMPLE).fails(2, "write revtree access check FILE");
+        check(EXAMPLE, "/devices").fails(2, "the caller is missing");
+        check(EXAMPLE, "--require read").fails(2, "--require is about a path");
+        check(EXAMPLE, "/ --who token:a --require own").fails(2, "not own");
+        check(EXAMPLE, "/ --who token:a --no-schema").fails(2, "leave out --no-schema");
+        check(EXAMPLE, "--no-schema --who anna").fails(2, "write token:NAME");
+        check(EXAMPLE, "--no-schema --who token:a --role boss").fails(2, "not boss");
+        check(issuers, "--no-schema --who token:a --who group:corp/x").fails(2, "describe one caller");
+        check(issuers, "--no-schema --who group:crop/x").fails(2, "did you mean corp?");
+        check(issuers, "--no-schema --who group:corp/x --role admin").fails(2, "--role needs");
+        check(issuers, "--no-schema --claim ref").fails(2, "ISSUER/NAME=VALUE");
+        check(EXAMPLE, "/device/x --who token:anna").fails(1, "/device/x");
+    }
+}
