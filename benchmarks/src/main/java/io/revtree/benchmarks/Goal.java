@@ -225,6 +225,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RuledCommits.goals(),
                     SealedImports.goals(),
                     TakenBackCommits.goals(),
+                    GrantedCalls.goals(),
                     RedisReconcilers.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
