@@ -140,11 +140,21 @@ export async function tagOf(url, parameters) {
   return response.headers.get('ETag');
 }
 
+/** The branch that the server serves. It is known once the caller has been read, which precedes every view. */
+let served = '';
+
+/** @returns {Promise<Caller>} */
+export async function getCaller() {
+  const caller = await get('/v1/caller');
+  served = caller.branch;
+  return caller;
+}
+
 /**
- * Returns the id of the newest commit of the page's branch.
+ * Returns the id of the newest commit of the page's branch. The log would leave out one that is hidden from the user.
  * @returns {Promise<string>}
  */
-export const newest = async () => (await get('/v1/log', {limit: 1})).commits[0].id;
+export const newest = async () => (await get('/v1/branches', {name: BRANCH || served})).id;
 
 /**
  * Returns the result of a read, or null if its target does not exist, is gone, or is hidden from the user.

@@ -75,7 +75,7 @@ export function conflictList(conflicts, names) {
   /** @type {(conflict: Conflict, side: Side, i: number) => unknown} */
   const option = (conflict, side, i) =>
     html`<div class="option ${side}">
-      <p class="side">In <bdi>${names[i]}</bdi></p>
+      <p class="whose">In <bdi>${names[i]}</bdi></p>
       <div class="offer">${offer(conflict, side, undefined, [])}</div>
     </div>`;
   return html`<ol class="changes">

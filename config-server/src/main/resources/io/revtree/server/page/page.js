@@ -1,6 +1,6 @@
 // The page: shows the place that the URL names, and keeps it up to date.
 import {html, nothing, render} from './lit/lit-html.js';
-import {asProblem, BRANCH, get, send} from './api.js';
+import {asProblem, BRANCH, getCaller, send} from './api.js';
 import * as drafts from './drafts.js';
 import * as places from './places.js';
 import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
@@ -200,7 +200,7 @@ async function show({isUpdate = false, scroll} = {}) {
  */
 async function readCaller(isUpdate) {
   if (caller && (!caller.has_policy || (isUpdate && performance.now() < callerReadAt + RIGHTS_MILLIS))) return;
-  caller = await get('/v1/caller');
+  caller = await getCaller();
   callerReadAt = performance.now();
   forgetRights();
   forgetStates();

@@ -12,6 +12,9 @@ import {firstLine, time} from './values.js';
 const POLL_MILLIS = 2000;
 const COUNT_MILLIS = 15_000;
 
+/** A pause lasts this many times as long as the request before it, since a review can be a large merge. */
+const PAUSE_FACTOR = 5;
+
 /** The marks of the states share their shapes and colours with those of targets. */
 const MARKS = {open: 'due', landed: 'applied', rejected: 'failed'};
 
@@ -75,11 +78,18 @@ export function proposalsLink(caller, url) {
 export const refreshing = (page, read, shown) => async (left) => {
   const {href} = location;
   const isShown = () => !left.aborted && location.href === href;
+  let pauseMillis = POLL_MILLIS;
+  const isSame = async () => {
+    const began = performance.now();
+    const answer = await read().catch(asProblem);
+    pauseMillis = Math.max(POLL_MILLIS, PAUSE_FACTOR * (performance.now() - began));
+    return JSON.stringify(answer) === JSON.stringify(shown);
+  };
   do {
     await new Promise((resolve) => {
-      setTimeout(resolve, POLL_MILLIS);
+      setTimeout(resolve, pauseMillis);
     });
-  } while (isShown() && (document.hidden || JSON.stringify(await read().catch(asProblem)) === JSON.stringify(shown)));
+  } while (isShown() && (document.hidden || (await isSame())));
   if (isShown()) await page.again();
 };
 

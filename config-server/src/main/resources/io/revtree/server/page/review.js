@@ -73,7 +73,7 @@ function origin(proposal) {
       >
     </p>
     ${
-      confirm_within
+      confirm_within && proposal.state === 'open'
         ? html`<p class="protected">
             <b>It lands with a deadline:</b> the commit is taken back unless
             ${confirm_when_applied ? html`<bdi>${confirm_when_applied}</bdi> has applied it` : 'it is confirmed'} within
@@ -91,7 +91,7 @@ function changeOf({proposal, head, change, has_hidden}) {
   if (change.conflicts.length) {
     return html`${hidden}
       <p class="problem">
-        <bdi>${proposal.into}</bdi> has changed the same values since. Make the change again, or merge
+        The branch <bdi>${proposal.into}</bdi> has changed the same values since. Make the change again, or merge
         <bdi>${proposal.into}</bdi> into
         <a href=${places.href('/', '', {branch: proposal.branch})}><bdi>${proposal.branch}</bdi></a
         >.
@@ -146,7 +146,7 @@ const approvals = ({approvals: given}) =>
  * @param {Review} review
  */
 function nextStep(page, route, review) {
-  const {proposal, change, approvals_missing, why_not_approve, why_not_land, may_reject} = review;
+  const {proposal, head, change, approvals_missing, why_not_approve, why_not_land, may_reject} = review;
   const verb = approvals_missing ? 'approve' : 'land';
   const obstacle = approvals_missing ? why_not_approve : why_not_land;
   const isUnread = !obstacle && change.change_id !== readChange;
@@ -174,11 +174,11 @@ function nextStep(page, route, review) {
       content: () => html`<label>Why? <input name="reason" maxlength="200" autocomplete="off" /></label>`,
       submit: (form) => send('POST', withQuery(`${route}/reject`, {reason: entered(form, 'reason')})).then(page.again),
     });
-  return html`${obstacle ? html`<p class="note obstacle">${obstacle}</p>` : nothing}
+  return html`${obstacle && !change.conflicts.length ? html`<p class="note">${obstacle}</p>` : nothing}
     ${
       isUnread
         ? html`<div class="protected moved" role="alert">
-            <b>The change is not the one that you opened.</b> Nothing was approved or landed for the new one.
+            <b>The change is not the one that you opened.</b> You have not approved or landed the new one.
             <button class="small" @click=${markAsRead}>I have read the new change</button>
           </div>`
         : nothing
@@ -198,6 +198,7 @@ function nextStep(page, route, review) {
         ? html`<p class="facts">
             ${some(change.change_count, 'node')} · change
             <code title=${change.change_id}>${change.change_id.slice(0, 12)}</code>
+            ${head ? html`<br />on branch <a href=${places.href('/', '', {branch: proposal.branch})}><bdi>${proposal.branch}</bdi></a>` : nothing}
           </p>`
         : nothing
     }`;

@@ -6,6 +6,7 @@ import {candidates, defaultColumns, fullName, heading, labelOf, sorted, valueAt}
 import {entered, submitted} from './dom.js';
 import {childMarks, followChildren} from './marks.js';
 import * as places from './places.js';
+import {rightsAtEach} from './rights.js';
 import {badge, isSealed} from './secrets.js';
 import {text} from './values.js';
 
@@ -80,6 +81,10 @@ export async function rows(page, url, seen, count) {
     items.map((item) => item.key),
   );
 
+  /** @param {ChildItem} item */
+  const pathOf = (item) => places.child(path, item.key);
+  const rightsOf = seen.rights.read === 'all' ? () => seen.rights : await rightsAtEach(page, items.map(pathOf));
+
   const hasKeys = place.fields.some((field) => field.key);
   /** @param {ChildItem} item */
   const titleOf = (item) => (hasKeys ? places.name(item.key) : labelOf(item.value));
@@ -103,12 +108,12 @@ export async function rows(page, url, seen, count) {
   const row = (item) =>
     html`<tr>
       <th scope="row">
-        <a class="item" href=${places.href(places.child(path, item.key), at)}
+        <a class="item" href=${places.href(pathOf(item), at)}
           >${hasKeys ? nothing : html`<span class="position">${item.key}</span> `}<bdi>${titleOf(item)}</bdi></a
         >
       </th>
-      ${marks ? html`<td class="status">${childMarks(marks, places.child(path, item.key))}</td>` : nothing}
-      ${columns.map((column) => cell(valueAt(item.value, column)))}
+      ${marks ? html`<td class="status">${childMarks(marks, pathOf(item))}</td>` : nothing}
+      ${rightsOf(pathOf(item)).read === 'below' ? html`<td class="unset" colspan=${columns.length || 1}>You may see only the key</td>` : columns.map((column) => cell(valueAt(item.value, column)))}
     </tr>`;
 
   return html`<div class="tools">
