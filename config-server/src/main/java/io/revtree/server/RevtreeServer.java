@@ -583,7 +583,7 @@ public final class RevtreeServer implements AutoCloseable {
             AuditLog audit = new AuditLog(isBehindProxy, metrics == null ? event -> {} : metrics.auditCounter());
             Access access =
                     new Access(root, policies, earlier -> trusted.hasRemoved(earlier) ? null : known.current(earlier));
-            Admissions admissions = new Admissions(root, callers, access, service, audit);
+            Admissions admissions = new Admissions(callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches();
             StoreResource storeResource = new StoreResource(store, budget);

@@ -8,6 +8,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Protection;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.Node;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -154,6 +157,41 @@ class AuditLogTest {
             assertThat(columns("override", "caller", "branch", "commit"))
                     .containsExactly(
                             "ada main " + network.root.refresh().commit().id());
+        }
+    }
+
+    @Test
+    void anApprovalIsRecordedAndCountsOnlyWhileItsTokenDoes() throws IOException {
+        policy = new AccessPolicy() {
+            @Override
+            public List<Grant> grants(Identity caller) {
+                return List.of(Grant.writing("/**"));
+            }
+
+            @Override
+            public List<Protection> protections() {
+                return List.of(new Protection("main", List.of("/**"), 1));
+            }
+        };
+        try (ServedNetwork network = serve()) {
+            network.patch(HIDDEN + "?propose&message=faster", "{\"vlan\": 9}", "Authorization", anna);
+            String change = ServedNetwork.json(network.send("GET", "/v1/proposals/1", "", "", "Authorization", admin))
+                    .getAsJsonObject("change")
+                    .get("change_id")
+                    .getAsString();
+            network.send("POST", "/v1/proposals/1/approve?expect=" + change, "", "", "Authorization", admin);
+            IntSupplier landing = () -> network.send("POST", "/v1/proposals/1/land", "", "", "Authorization", anna)
+                    .statusCode();
+
+            assertThat(columns("approval", "caller", "proposal", "branch", "change"))
+                    .containsExactly("ada 1 main " + change);
+            tokens.remove("ada");
+            assertThat(landing.getAsInt()).as("without the token").isBetween(400, 499);
+            assertThat(tokens.add("ada", Role.READ)).isNotEmpty();
+            assertThat(landing.getAsInt()).as("with a demoted one").isBetween(400, 499);
+            tokens.remove("ada");
+            assertThat(tokens.add("ada", Role.ADMIN)).isNotEmpty();
+            assertThat(landing.getAsInt()).isEqualTo(200);
         }
     }
 

@@ -6,7 +6,7 @@ import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Permit;
-import io.revtree.service.filter.RefRights;
+import java.util.function.Predicate;
 
 /**
  * The caller of one request, with the rights that hold for all of it.
@@ -14,9 +14,9 @@ import io.revtree.service.filter.RefRights;
  * @param caller who sends the request
  * @param permit the caller's rights when the request came
  * @param tree the tree under that permit, and the only one that a request may use
- * @param refs the rights to tags and branches under that permit
+ * @param mayManageBranch returns whether the caller may create and delete the branch of a name
  */
-public record Admission(Caller caller, Permit permit, TreeService tree, RefRights refs) {
+public record Admission(Caller caller, Permit permit, TreeService tree, Predicate<String> mayManageBranch) {
 
     /** Refuses a caller who may reveal no secret at all. The service judges the path. */
     public void requireMayReveal() {

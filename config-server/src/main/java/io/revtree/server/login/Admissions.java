@@ -1,23 +1,19 @@
 package io.revtree.server.login;
 
-import io.revtree.ConfigRoot;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.Permit;
-import io.revtree.service.filter.RefRights;
 import io.revtree.service.root.RootService;
 import org.eclipse.jetty.server.Request;
 
 /** The way from a request of any protocol to its caller, permit and tree. Thread-safe. */
 public final class Admissions {
 
-    private final ConfigRoot root;
     private final Logins logins;
     private final Access access;
     private final RootService service;
     private final AuditLog audit;
 
-    public Admissions(ConfigRoot root, Logins logins, Access access, RootService service, AuditLog audit) {
-        this.root = root;
+    public Admissions(Logins logins, Access access, RootService service, AuditLog audit) {
         this.logins = logins;
         this.access = access;
         this.service = service;
@@ -35,6 +31,6 @@ public final class Admissions {
             audit.loginIfNew(request, caller);
         }
         Permit permit = access.permit(caller.identity(), audit.of(request, caller));
-        return new Admission(caller, permit, service.as(permit), new RefRights(root, permit));
+        return new Admission(caller, permit, service.as(permit), branch -> service.mayManageBranch(permit, branch));
     }
 }

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class AuditLog {
 
     /** The events that the manual lists. */
-    public static final List<String> EVENTS = List.of("refusal", "reveal", "approval", "override", "login");
+    public static final List<String> EVENTS =
+            List.of("refusal", "reveal", "approval", "rejection", "override", "login");
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.audit");
 

@@ -7,10 +7,8 @@ import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
-import io.revtree.server.login.Admission;
 import io.revtree.service.access.Allowed;
 import io.revtree.service.access.Permit;
-import io.revtree.service.request.RequestException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +40,7 @@ final class RightsResource {
         Map<String, Allowed> children = new LinkedHashMap<>();
         names.forEach(name ->
                 children.put(name, permit.allowed(branch, parent.with(name).toString())));
-        boolean mayManage = mayManage(call.admission(), branch);
+        boolean mayManage = call.admission().mayManageBranch().test(branch);
         return Reply.object(out -> {
             out.name("branch").value(branch);
             out.name("may_write_branch").value(permit.writable(branch) != Region.NONE);
@@ -55,18 +53,6 @@ final class RightsResource {
             }
             out.endObject();
         });
-    }
-
-    private static boolean mayManage(Admission admission, String branch) {
-        if (!admission.permit().isByRules()) {
-            return admission.permit().writesAnywhere();
-        }
-        try {
-            admission.refs().checkBranch(branch);
-            return true;
-        } catch (RequestException e) {
-            return false;
-        }
     }
 
     private static void write(JsonWriter out, Allowed allowed) throws IOException {

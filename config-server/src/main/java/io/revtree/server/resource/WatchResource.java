@@ -3,6 +3,7 @@ package io.revtree.server.resource;
 import com.google.gson.JsonPrimitive;
 import io.revtree.server.http.Answer;
 import io.revtree.server.http.Call;
+import io.revtree.server.http.ServerSentEvents;
 import io.revtree.server.http.ValueForm;
 import io.revtree.server.transport.SlicedWrite;
 import io.revtree.server.watch.EventSink;

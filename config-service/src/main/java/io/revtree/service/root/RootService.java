@@ -84,6 +84,19 @@ public final class RootService implements TreeService {
         return new RootService(root, options.author(permit.caller().name()), codec, permit);
     }
 
+    /** Returns whether a caller may create and delete a branch, whether that exists or not. */
+    public boolean mayManageBranch(Permit caller, String name) {
+        if (!caller.isByRules()) {
+            return caller.writesAnywhere();
+        }
+        try {
+            new RefRights(root, caller).checkBranch(name);
+            return true;
+        } catch (RequestException e) {
+            return false;
+        }
+    }
+
     @Override
     public boolean canReveal() {
         return permit.revealable() != Region.NONE && root.hasKeyring();

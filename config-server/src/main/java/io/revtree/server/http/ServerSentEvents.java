@@ -1,8 +1,7 @@
-package io.revtree.server.resource;
+package io.revtree.server.http;
 
 import com.google.gson.stream.JsonWriter;
 import io.revtree.CommitId;
-import io.revtree.server.http.ValueForm;
 import io.revtree.server.watch.EventFormat;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeService;
@@ -20,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  * @param form the form of the nodes
  * @param changesMax the number of changes that an event shows
  */
-record ServerSentEvents(TreeService tree, ValueForm form, int changesMax) implements EventFormat {
+public record ServerSentEvents(TreeService tree, ValueForm form, int changesMax) implements EventFormat {
 
     @Override
     public byte[] position(CommitId commit) {
