@@ -90,6 +90,22 @@ interface Door {
 
     void deleteRef(Ref kind, String name);
 
+    /** Proposes a branch for main, and returns the id of the proposal. */
+    long propose(String branch, String title);
+
+    /** Returns the open proposals, or all. */
+    List<JsonObject> proposals(boolean hasEnded);
+
+    /** Returns the review of a proposal. Members that are zero may be absent. */
+    JsonObject review(long id);
+
+    void approve(long id, String change);
+
+    void reject(long id, String reason);
+
+    /** Lands a proposal; with null, whatever its change is. */
+    Outcome land(long id, @Nullable String change);
+
     /** Returns the ids of the commits that wait for a confirmation. */
     List<String> unconfirmed();
 

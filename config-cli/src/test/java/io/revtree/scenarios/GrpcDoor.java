@@ -211,6 +211,41 @@ final class GrpcDoor implements Door {
     }
 
     @Override
+    public long propose(String branch, String title) {
+        return call("Propose", Map.of("branch", branch, "title", title), "main")
+                .get("id")
+                .getAsLong();
+    }
+
+    @Override
+    public List<JsonObject> proposals(boolean hasEnded) {
+        return list(call("ListProposals", Map.of("all", hasEnded), "main"), "proposals")
+                .toList();
+    }
+
+    @Override
+    public JsonObject review(long id) {
+        return call("GetProposal", Map.of("id", id), "main");
+    }
+
+    @Override
+    public void approve(long id, String change) {
+        call("ApproveProposal", Map.<String, Object>of("id", id, "expect", change), "main");
+    }
+
+    @Override
+    public void reject(long id, String reason) {
+        call("RejectProposal", Map.<String, Object>of("id", id, "reason", reason), "main");
+    }
+
+    @Override
+    public Outcome land(long id, @Nullable String change) {
+        JsonObject answer =
+                call("LandProposal", Map.<String, Object>of("id", id, "expect", Objects.toString(change, "")), "main");
+        return Answers.outcome(answer, answer.getAsJsonObject("commit"));
+    }
+
+    @Override
     public List<String> unconfirmed() {
         return list(call("ListUnconfirmed", Map.of(), "main"), "commits")
                 .map(status -> text(status, "commit"))

@@ -155,6 +155,40 @@ record HttpDoor(URI server, String token) implements Door {
     }
 
     @Override
+    public long propose(String branch, String title) {
+        return json(send("POST", "/v1/proposals" + query(and("branch", branch) + and("title", title))))
+                .get("id")
+                .getAsLong();
+    }
+
+    @Override
+    public List<JsonObject> proposals(boolean hasEnded) {
+        return list(read("/v1/proposals?all=" + hasEnded), "proposals").toList();
+    }
+
+    @Override
+    public JsonObject review(long id) {
+        return read("/v1/proposals/" + id);
+    }
+
+    @Override
+    public void approve(long id, String change) {
+        json(send("POST", "/v1/proposals/" + id + "/approve" + query(and("expect", change))));
+    }
+
+    @Override
+    public void reject(long id, String reason) {
+        json(send("POST", "/v1/proposals/" + id + "/reject" + query(and("reason", reason))));
+    }
+
+    @Override
+    public Outcome land(long id, @Nullable String change) {
+        JsonObject answer = json(
+                send("POST", "/v1/proposals/" + id + "/land" + (change == null ? "" : query(and("expect", change)))));
+        return Answers.outcome(answer, answer);
+    }
+
+    @Override
     public List<String> unconfirmed() {
         return list(read("/v1/unconfirmed"), "items")
                 .map(status -> text(status, "commit"))

@@ -113,16 +113,19 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
         if (write.isDryRun()) {
             words.add("--dry-run");
         }
-        if (kind == Kind.STORE_SHELL && words.stream().anyMatch(word -> word.startsWith("--confirm-within"))) {
+        if (kind == Kind.STORE_SHELL
+                && !words.contains("--propose=true")
+                && words.stream().anyMatch(word -> word.startsWith("--confirm-within"))) {
             words.add("--detach");
         }
         Result located = shell.runWith(write.value().toString(), words.toArray(String[]::new));
         // Only the shell knows the text of a value; ViolationsTest has its lines.
         String out = located.out().replaceAll("(?m)^! stdin:\\d+:\\d+: ", "! ");
         Result printed = new Result(located.command(), located.code(), out, located.err());
-        if (write.isDryRun()) {
-            return previewed(printed);
-        }
+        return write.isDryRun() ? previewed(printed) : committed(printed);
+    }
+
+    private static Outcome committed(Result printed) {
         if (succeeded(printed).out().isEmpty()) {
             assertThat(printed.err()).contains("nothing changed");
             return Outcome.UNCHANGED;
@@ -174,6 +177,40 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     private static String command(Ref kind) {
         return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public long propose(String branch, String title) {
+        return Long.parseLong(
+                succeeded(shell.run("propose", branch, "-m", title)).out().strip());
+    }
+
+    @Override
+    public List<JsonObject> proposals(boolean hasEnded) {
+        return statusLines("proposals", "--json", "--all=" + hasEnded);
+    }
+
+    @Override
+    public JsonObject review(long id) {
+        return statusLines("proposals", Long.toString(id), "--json").get(0);
+    }
+
+    @Override
+    public void approve(long id, String change) {
+        succeeded(shell.run("approve", Long.toString(id), "--expect", change));
+    }
+
+    @Override
+    public void reject(long id, String reason) {
+        succeeded(shell.run("reject", Long.toString(id), "-m", reason));
+    }
+
+    @Override
+    public Outcome land(long id, @Nullable String change) {
+        return committed(
+                change == null
+                        ? shell.run("land", Long.toString(id), "--detach")
+                        : shell.run("land", Long.toString(id), "--detach", "--expect", change));
     }
 
     @Override

@@ -59,6 +59,7 @@ class ShellParityTest {
             "secrets",
             "reconcilers",
             "folders",
+            "proposing",
             "confirming");
 
     /** The commands that need the store itself, or no tree at all. */
@@ -117,6 +118,8 @@ class ShellParityTest {
             "--ignore-rules",
             "--confirm-within",
             "--confirm-when-applied",
+            "--propose",
+            "--override",
             "--detach");
 
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
@@ -154,6 +157,12 @@ class ShellParityTest {
         stage = STAGES.nextWithRules(UnaryOperator.identity());
         caller = "ada";
         run("rules");
+    }
+
+    @Test
+    void bothShellsProposeAndLandAlike() throws IOException {
+        caller = "ada";
+        run("proposing");
     }
 
     @Test

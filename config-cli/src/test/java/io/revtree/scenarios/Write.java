@@ -105,6 +105,10 @@ record Write(
         return with("ignore_rules", "true");
     }
 
+    Write propose() {
+        return with("propose", "true");
+    }
+
     Write override() {
         return with("override", "true");
     }

@@ -17,6 +17,8 @@ import io.revtree.server.resource.Routes;
 import io.revtree.server.resource.StoreResource;
 import io.revtree.server.resource.WatchResource;
 import io.revtree.server.transport.MemoryBudget;
+import io.revtree.service.Proposals;
+import io.revtree.service.root.RootService;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -193,7 +195,7 @@ class OpenApiTest {
                         new Routes(
                                         new LoginResource(new Sessions(), new AuditLog(false, event -> {})),
                                         new WatchResource(
-                                                new io.revtree.service.root.RootService(network.root, false),
+                                                new RootService(network.root, false),
                                                 new io.revtree.server.watch.Watches()),
                                         new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
                                         metrics::scrape)
@@ -214,7 +216,7 @@ class OpenApiTest {
         }
 
         HttpResponse<InputStream> response =
-                network.client.send(operation.example(network).build(), BodyHandlers.ofInputStream());
+                network.client.send(prepared(operation).example(network).build(), BodyHandlers.ofInputStream());
 
         try (InputStream body = response.body()) {
             assertThat(response.statusCode()).isBetween(200, 299);
@@ -222,6 +224,21 @@ class OpenApiTest {
                     .contains(String.valueOf(response.statusCode()));
             assertThat(body).isNotNull();
         }
+    }
+
+    /** Opens the proposal that an example names, and returns the operation with the id of its change. */
+    private Operation prepared(Operation operation) {
+        if (!operation.path.startsWith("/v1/proposals/")) {
+            return operation;
+        }
+        Proposals proposals = new RootService(network.root, false).as("ben").proposals();
+        long id = proposals.propose("lab", null, "Move olt-02", null).id();
+        String change = String.valueOf(proposals.review(id, 0).change().changeId());
+        String description = operation.description.toString().replace("CHANGE", change);
+        return new Operation(
+                operation.path,
+                operation.method,
+                JsonParser.parseString(description).getAsJsonObject());
     }
 
     @ParameterizedTest

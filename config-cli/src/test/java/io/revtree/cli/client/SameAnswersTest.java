@@ -32,6 +32,7 @@ import io.revtree.UnexpectedChangeException;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.Proposals;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
@@ -46,15 +47,20 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.root.RootService;
+import io.revtree.status.Deadline;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -229,6 +235,45 @@ class SameAnswersTest {
             case 4 -> new Write.Edits(List.of(edit), List.of(condition), null);
             default -> Write.Edits.of(edit);
         };
+    }
+
+    @Test
+    void proposalsAreTheSameAtEachStep() {
+        site.root.branch("lab", "main");
+        site.local
+                .head("lab")
+                .write(
+                        Write.Edits.of(new Edit.Put(
+                                "/single",
+                                oddItem(site.local.head(null).place("/single").type(), "a", 1, new Random(1)),
+                                true)),
+                        ServedSite.COMMIT);
+        String words = "+ &=?#\"ü😀";
+        Proposals remote = site.remote.proposals();
+        assertThat(remote.propose("lab", null, words, new Deadline(Duration.ofSeconds(90), null)))
+                .isEqualTo(site.local.proposals().review(1, 0).proposal());
+        assertThat(remote.propose("lab", "main", "again", null).id()).isPositive();
+        long id = remote.list(false).get(0).id();
+        ChangeId change = Objects.requireNonNull(remote.review(id, 0).change().changeId());
+        ChangeId other = ChangeId.parse("0".repeat(64));
+        Runnable compare = () -> {
+            assertSame("open", service -> service.proposals().list(false));
+            assertSame("all", service -> service.proposals().list(true));
+            for (int changesMax : List.of(0, 1, 1_000)) {
+                LongStream.rangeClosed(1, 3)
+                        .forEach(each ->
+                                assertSame(each, service -> service.proposals().review(each, changesMax)));
+            }
+            assertSame("own", service -> service.proposals().approve(id, change, 1));
+            assertSame("other", service -> service.proposals().land(id, other, 1));
+        };
+
+        compare.run();
+        assertThat(remote.reject(1, words).reason()).isEqualTo(words);
+        new RootService(site.root, false).as("ben").proposals().approve(id, change, 0);
+        compare.run();
+        assertThat(remote.land(id, change, 1).commit()).isEqualTo(site.root.head());
+        compare.run();
     }
 
     @Test

@@ -39,7 +39,7 @@ class CompletionTest {
     @Test
     void commandsAndOptionsAreCompleted() {
         assertThat(complete("re"))
-                .containsExactly("refs", "restore", "revert", "reconcile", "retry", "resume", "rekey");
+                .containsExactly("refs", "restore", "revert", "reject", "reconcile", "retry", "resume", "rekey");
         assertThat(complete("reconcile", "push", "/devices/*", "--", "./p")).containsExactly(":files");
         assertThat(complete("")).contains("get", "edit").doesNotContain("__complete");
         assertThat(complete("plan", "con")).containsExactly(":files");
@@ -62,6 +62,15 @@ class CompletionTest {
         assertThat(complete("branch", "-d", "r")).containsExactly("rollout");
         assertThat(complete("tag", "-d", "")).containsExactly("monday");
         assertThat(complete("branch", "")).isEmpty();
+    }
+
+    @Test
+    void openProposalsAreCompleted() {
+        revtree.run("set", "/", "name=first", "--propose");
+        revtree.run("set", "/", "name=second", "--propose");
+        revtree.run("reject", "1");
+        assertThat(complete("approve", "")).containsExactly("2");
+        assertThat(complete("propose", "lab", "--into", "m")).containsExactly("main");
     }
 
     @Test
