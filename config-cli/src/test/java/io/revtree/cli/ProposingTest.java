@@ -92,7 +92,7 @@ class ProposingTest {
         assertThat(review()).contains("deadline 1h after landing");
         anna.run("land", "1", "--detach").fails(1, "Nothing was committed");
 
-        Result takenBack = anna.runWith("no\n", "land", "1");
+        Result takenBack = anna.runWith("rollback\n", "land", "1");
         assertThat(takenBack.code()).as(takenBack.err()).isEqualTo(1);
         assertThat(takenBack.err()).contains("was taken back");
         assertThat(anna.run("get", OLT).out()).contains("\"vlan\": 5");
