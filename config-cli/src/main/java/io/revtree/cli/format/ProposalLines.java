@@ -25,7 +25,7 @@ public final class ProposalLines {
                 Text.plain(proposal.proposer()),
                 Text.plain(proposal.branch()),
                 Text.plain(proposal.into()),
-                Text.plain(proposal.title().lines().findFirst().orElse("")));
+                Text.plain(proposal.title()));
     }
 
     /**

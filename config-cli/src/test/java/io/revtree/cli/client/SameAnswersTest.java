@@ -252,8 +252,9 @@ class SameAnswersTest {
         Proposals remote = site.remote.proposals();
         assertThat(remote.propose("lab", null, words, new Deadline(Duration.ofSeconds(90), null)))
                 .isEqualTo(site.local.proposals().review(1, 0).proposal());
-        assertThat(remote.propose("lab", "main", "again", null).id()).isPositive();
-        long id = remote.list(false).get(0).id();
+        assertSame("twice", service -> service.proposals().propose("lab", "main", "again", null));
+        site.root.branch("twin", "lab");
+        long id = remote.propose("twin", "main", "again", null).id();
         ChangeId change = Objects.requireNonNull(remote.review(id, 0).change().changeId());
         ChangeId other = ChangeId.parse("0".repeat(64));
         Runnable compare = () -> {
