@@ -34,12 +34,17 @@ class ProposalsManualTest {
                         .tokens(file)
                         .access(AccessFile.open(revtree.file("access.yaml", blocks[1]), root))
                         .start()) {
-            revtree.with("REVTREE_STORE", "").with("REVTREE_SERVER", server.uri().toString());
-            List<String> commands = blocks[3].lines().filter(line -> line.contains("$ ./revtree ")).toList();
+            revtree.with("REVTREE_STORE", "")
+                    .with("REVTREE_SERVER", server.uri().toString());
+            List<String> commands = blocks[3]
+                    .lines()
+                    .filter(line -> line.contains("$ ./revtree "))
+                    .toList();
             StringBuilder transcript = new StringBuilder();
             for (String line : commands) {
                 String change = transcript.toString().replaceFirst("(?s).*\nchange (\\w+).*|.*", "$1");
-                CommandLineRun.Result result = revtree.with("REVTREE_TOKEN", tokens.getOrDefault(line.split("\\$", 2)[0], ""))
+                CommandLineRun.Result result = revtree.with(
+                                "REVTREE_TOKEN", tokens.getOrDefault(line.split("\\$", 2)[0], ""))
                         .run(ShownCommand.arguments(line.replaceAll("[0-9a-f]{64}", change)));
                 transcript.append(line).append('\n').append(result.out()).append(result.err());
             }
@@ -50,6 +55,8 @@ class ProposalsManualTest {
     }
 
     private static String withoutIdsAndTimes(String text) {
-        return text.replaceAll("[0-9a-f]{64}", "<id>").replaceAll("[0-9a-f]{12}", "<short id>").replaceAll("\\S+T\\S+Z", "<time>");
+        return text.replaceAll("[0-9a-f]{64}", "<id>")
+                .replaceAll("[0-9a-f]{12}", "<short id>")
+                .replaceAll("\\S+T\\S+Z", "<time>");
     }
 }

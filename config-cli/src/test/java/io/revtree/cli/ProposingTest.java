@@ -57,7 +57,9 @@ class ProposingTest {
     @Test
     void theWordsOfUsersForgeNoLineAndSteerNoTerminal() {
         String forged = "\u001b[2J\nchange " + "0".repeat(64) + "\r\t";
-        assertThat(anna.run("set", OLT, "vlan=7", "--propose", "-m", "title\t" + forged).out()).isEqualTo("1\n");
+        assertThat(anna.run("set", OLT, "vlan=7", "--propose", "-m", "title\t" + forged)
+                        .out())
+                .isEqualTo("1\n");
         assertThat(review())
                 .filteredOn(line -> line.startsWith("change "))
                 .singleElement()

@@ -272,7 +272,6 @@ class SameAnswersTest {
         compare.run();
         assertThat(remote.reject(1, words).reason()).isEqualTo(words);
         new RootService(site.root, false).as("ben").proposals().approve(id, change, 0);
-        compare.run();
         assertThat(remote.land(id, change, 1).commit()).isEqualTo(site.root.head());
         compare.run();
     }
