@@ -252,6 +252,24 @@ class AccessFileTest {
     }
 
     @Test
+    void anIssuerIsTrustedOnlyWhileTheFileNamesIt() throws IOException {
+        AccessFile access = open();
+        try (TestIssuer issuer = new TestIssuer();
+                ServedNetwork served = new ServedNetwork(store, unused -> root, builder -> builder.access(access))) {
+            String token = issuer.token("carla", "ops");
+            assertThat(get(served, token, "/v1/tree/devices/ben").statusCode()).isEqualTo(401);
+
+            write("issuers: {corp: {url: \"" + issuer.url() + "\", audience: " + TestIssuer.AUDIENCE + "}}\n"
+                    + "rules: [{who: group:corp/ops, read: /devices/ben}]");
+            assertThat(get(served, token, "/v1/tree/devices/ben").statusCode()).isEqualTo(200);
+            assertThat(get(served, token, "/v1/tree/devices/anna").statusCode()).isEqualTo(403);
+
+            write("rules: []");
+            assertThat(get(served, token, "/v1/tree/devices/ben").statusCode()).isEqualTo(401);
+        }
+    }
+
+    @Test
     void theFunctionOfTheManualGivesEachCallerItsOwnDevice() throws IOException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         String anna = tokens.add("anna", Role.WRITE);
