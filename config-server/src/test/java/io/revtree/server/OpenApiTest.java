@@ -204,7 +204,7 @@ class OpenApiTest {
                 .filter(route -> !NOT_DESCRIBED.contains(route))
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(operations().map(operation -> operation.path.replaceAll("/\\{(?!name}|id}).*", "")))
+        assertThat(operations().map(operation -> operation.path.replaceAll("(?<!/proposals)/\\{(?!name}).*", "")))
                 .hasSameElementsAs(routes);
     }
 
