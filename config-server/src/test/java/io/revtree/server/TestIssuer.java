@@ -8,7 +8,9 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.Payload;
-import com.nimbusds.jose.crypto.factories.DefaultJWSSignerFactory;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -35,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -70,6 +73,7 @@ public final class TestIssuer implements AutoCloseable {
     private @Nullable String demandedToken;
     private boolean isAway;
     private boolean hangs;
+    private boolean showsLink;
     private boolean deniesDevices;
 
     private record Code(String user, Map<String, String> request) {}
@@ -154,7 +158,10 @@ public final class TestIssuer implements AutoCloseable {
         JWSObject token = new JWSObject(
                 new JWSHeader.Builder(algorithm).keyID(key.getKeyID()).build(), new Payload(claims));
         try {
-            token.sign(new DefaultJWSSignerFactory().createJWSSigner(key, algorithm));
+            token.sign(
+                    key instanceof RSAKey rsa
+                            ? new RSASSASigner(rsa, Set.of(AllowWeakRSAKey.getInstance()))
+                            : new ECDSASigner(key.toECKey()));
         } catch (JOSEException e) {
             throw new IllegalStateException(e);
         }
@@ -210,6 +217,11 @@ public final class TestIssuer implements AutoCloseable {
         deniesDevices = true;
     }
 
+    /** Shows a page with a link in place of each redirect. Its origin is opaque, so a browser returns as from another site. */
+    public synchronized void showLink() {
+        showsLink = true;
+    }
+
     /** Ends all refresh tokens. */
     public synchronized void revoke() {
         refreshTokens.clear();
@@ -248,6 +260,10 @@ public final class TestIssuer implements AutoCloseable {
                             ? new String(exchange.getRequestBody().readAllBytes(), UTF_8)
                             : exchange.getRequestURI().getRawQuery());
             Answer answer = answer(path, form, exchange);
+            if (showsLink && answer.status == 302) {
+                sendLink(exchange);
+                return;
+            }
             Map<String, Object> json = new HashMap<>(answer.body);
             if (answer.status == 200) {
                 edits.getOrDefault(path, same -> {}).accept(json);
@@ -260,6 +276,15 @@ public final class TestIssuer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static void sendLink(HttpExchange exchange) throws IOException {
+        String target = String.valueOf(exchange.getResponseHeaders().getFirst("Location"));
+        byte[] body = ("<a class=continue href='" + target + "'>Continue</a>").getBytes(UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", "text/html");
+        exchange.getResponseHeaders().set("Content-Security-Policy", "sandbox");
+        exchange.sendResponseHeaders(200, body.length);
+        exchange.getResponseBody().write(body);
     }
 
     private Answer answer(String path, Map<String, String> form, HttpExchange exchange) {

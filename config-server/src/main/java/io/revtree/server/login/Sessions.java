@@ -118,10 +118,15 @@ public final class Sessions implements Login {
             Caller caller = entry == null ? null : entry.session.caller();
             if (caller != null) {
                 request.setAttribute(IN_SESSION, true);
-                return caller.inSession(() -> entryOf(cookie) != null);
+                return caller.inSession(() -> has(cookie));
             }
         }
         return null;
+    }
+
+    /** Returns whether the session of a cookie has neither been logged out nor made room for another. */
+    boolean has(String cookie) {
+        return entryOf(cookie) != null;
     }
 
     private @Nullable Entry entryOf(String cookie) {
