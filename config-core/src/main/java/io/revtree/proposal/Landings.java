@@ -9,10 +9,13 @@ import io.revtree.proposal.ProposalProtos.Landing;
 import io.revtree.refs.CollectionEpochs;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
+import io.revtree.store.StoreException;
 import io.revtree.thread.SystemCalls;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The steps by which a proposal lands at most once, and never after its rejection. A process may die after each. Thread-safe.
@@ -29,6 +32,8 @@ record Landings(Repository repository, Entries entries) {
 
     /** The number of undecided commits at which they are fenced off, so that an entry cannot grow by crashes. */
     private static final int UNDECIDED_MAX = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Landings.class);
 
     /** Returns whether a commit may be sent. */
     boolean announce(Entry entry, Commit commit, Landing.Builder facts) {
@@ -63,9 +68,13 @@ record Landings(Repository repository, Entries entries) {
         CommitObject head =
                 newest == null ? null : repository.commits().read(newest.id().blob());
         HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
-        return decided(entry, announced, head, fences).equals(entry)
-                ? entry
-                : entries.change(entry, old -> decided(old, announced, head, fences));
+        Entry known = decided(entry, announced, head, fences);
+        try {
+            return known.equals(entry) ? entry : entries.change(entry, old -> decided(old, announced, head, fences));
+        } catch (StoreException e) { // a store that is only open for reading gives the true answer too
+            LOG.debug("proposal {} is left for a later request to settle", entry.getId(), e);
+            return known;
+        }
     }
 
     /**

@@ -45,6 +45,7 @@ public enum FaultReason {
     PROTECTED(RequestException.Reason.PROTECTED),
     HIDDEN_CONFLICT(RequestException.Reason.HIDDEN_CONFLICT),
 
+    PROPOSAL_CONFLICT(RequestException.Reason.PROPOSAL_CONFLICT),
     NO_SUCH_NODE(NodeNotFoundException.class, NodeNotFoundException::new),
     NOT_A_CONTAINER(NotAContainerException.class, NotAContainerException::new),
     TYPE_MISMATCH(TypeMismatchException.class, TypeMismatchException::new),

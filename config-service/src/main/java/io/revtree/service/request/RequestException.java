@@ -23,7 +23,9 @@ public final class RequestException extends ConfigException {
         /** The change must be proposed, since it reaches a protected path. */
         PROTECTED(FaultKind.REFUSED),
         /** The change has a conflict that the caller may not read. */
-        HIDDEN_CONFLICT(FaultKind.CONFLICT);
+        HIDDEN_CONFLICT(FaultKind.CONFLICT),
+        /** The proposal has ended, exists already, or has nothing to land. */
+        PROPOSAL_CONFLICT(FaultKind.CONFLICT);
 
         private final FaultKind kind;
 

@@ -76,7 +76,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                     && each.getProposer().equals(entry.getProposer())
                     && each.getBranch().equals(branch)
                     && each.getInto().equals(into)) {
-                throw RequestException.conditionFailed("your proposal " + each.getId() + " of branch '" + branch
+                throw ProposalView.conflict("your proposal " + each.getId() + " of branch '" + branch
                         + "' is open, and follows that branch; reject it to propose anew");
             }
         }
@@ -102,8 +102,12 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         }
         Entry.Builder entry = entry(into, options.deadline());
         // The id of a change names its branch, and hooks belong to one. So the target judges first.
-        Outcome preview = write.apply(into, with(options, true, options.deadline(), Passage.PROPOSAL));
         ChangeId expected = options.expect();
+        Outcome preview = write.apply(
+                into,
+                plain(options, true, expected == null ? 0 : Integer.MAX_VALUE)
+                        .confirming(options.deadline())
+                        .by(Passage.PROPOSAL));
         if (expected != null && preview.conflicts().isEmpty() && !expected.equals(preview.changeId())) {
             throw new UnexpectedChangeException(
                     expected,
@@ -116,7 +120,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         }
         ProposalRecords records = root.proposalRecords();
         Entry draft = records.add(entry.setBase(start.toString()).build());
-        Outcome outcome = commit(draft, with(options, false, null, Passage.DIRECT), write);
+        Outcome outcome = commit(draft, plain(options, false, options.changesMax()), write);
         Commit commit = outcome.commit();
         if (commit == null) {
             records.discard(draft, true);
@@ -146,11 +150,9 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         }
     }
 
-    private static WriteOptions with(
-            WriteOptions options, boolean isDryRun, @Nullable Deadline deadline, Passage passage) {
-        return new WriteOptions(options.message(), isDryRun, null, options.choices(), options.changesMax(), null)
-                .confirming(deadline)
-                .by(passage);
+    /** Returns the message and the choices of a write, without its other options. */
+    private static WriteOptions plain(WriteOptions options, boolean isDryRun, int changesMax) {
+        return new WriteOptions(options.message(), isDryRun, null, options.choices(), changesMax, null);
     }
 
     private Entry.Builder entry(String into, @Nullable Deadline deadline) {

@@ -158,9 +158,13 @@ record ProposalView(
 
     /** Returns the refusal of a request that needs an open proposal. */
     static RequestException ended(Entry entry) {
-        return RequestException.conditionFailed("proposal " + entry.getId() + " was "
+        return conflict("proposal " + entry.getId() + " was "
                 + (entry.getState() == Entry.State.LANDED ? "landed" : "rejected") + " by " + entry.getEndedBy()
                 + "; a further change needs a new proposal");
+    }
+
+    static RequestException conflict(String message) {
+        return new RequestException(RequestException.Reason.PROPOSAL_CONFLICT, message);
     }
 
     /** Returns differences as a dry run without a change id. */

@@ -159,7 +159,7 @@ public final class RootProposals implements Proposals {
                 .with(CommitOptions.standard().message(message(entry, facts)))
                 .prepareAnnouncedMerge(head.toString(), commit -> {
                     if (!records.announce(entry, commit, facts)) {
-                        throw RequestException.conditionFailed("proposal " + entry.getId() + " has just ended");
+                        throw ProposalView.conflict("proposal " + entry.getId() + " has just ended");
                     }
                 });
         WriteOptions how = new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
@@ -208,7 +208,7 @@ public final class RootProposals implements Proposals {
         if (entry.getState() == Entry.State.REJECTED) {
             throw ProposalView.ended(entry);
         } else if (entry.getWithin() != 0 && isTakenBack(entry.getCommit())) {
-            throw RequestException.conditionFailed("proposal " + entry.getId()
+            throw ProposalView.conflict("proposal " + entry.getId()
                     + " has landed, and its commit was taken back; propose the change again");
         }
         return Outcome.UNCHANGED.of(view.proposal());

@@ -84,7 +84,7 @@ final class TrialMerge {
         Set<String> authors = null;
         if (head == null || target == null) {
             this.base = null;
-            obstacle = RequestException.conditionFailed("branch '"
+            obstacle = ProposalView.conflict("branch '"
                     + (head == null ? entry.getBranch() : entry.getInto())
                     + "' does not exist any more; bring it back, or reject the proposal");
         } else {
@@ -113,7 +113,7 @@ final class TrialMerge {
         CommitGuard.Change own = Objects.requireNonNull(seen.get());
         return own.changesSchema() || own.firstChange(Region.ALL, Region.NONE) != null
                 ? null
-                : RequestException.conditionFailed("branch '" + entry.getInto() + "' has all changes of branch '"
+                : ProposalView.conflict("branch '" + entry.getInto() + "' has all changes of branch '"
                         + entry.getBranch() + "' already; reject the proposal");
     }
 

@@ -1,0 +1,90 @@
+package io.revtree;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Empty;
+import io.revtree.proposal.ProposalProtos.Approval;
+import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposalProtos.Login;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The bounds of the records of proposals. The service's tests have their meaning. */
+class ProposalRecordsTest {
+
+    private final KvStore store = KvStores.open("memory:" + UUID.randomUUID());
+    private final ConfigRoot root = ConfigRoot.create(store, Empty.getDefaultInstance());
+    private final ProposalRecords records = root.proposalRecords();
+
+    @AfterEach
+    void close() {
+        root.close();
+        store.close();
+    }
+
+    private Entry open(String proposer) {
+        return records.add(Entry.newBuilder()
+                .setState(Entry.State.OPEN)
+                .setProposer(proposer)
+                .build());
+    }
+
+    private static Approval approval(int approver, String change) {
+        return Approval.newBuilder()
+                .setApprover("p" + approver)
+                .setChange(change)
+                .build();
+    }
+
+    @Test
+    void oneProposerCannotFillAllPlaces() {
+        for (int i = 0; i < 100; i++) {
+            open("anna");
+        }
+
+        assertThatThrownBy(() -> open("anna")).hasMessageContaining("anna has 100 open proposals");
+        assertThat(open("bob").getId()).isEqualTo(101);
+    }
+
+    @Test
+    void theProposalsThatEndedFirstAreForgottenAndNoNumberReturns() {
+        Entry oldest = open("anna");
+        for (int i = 0; i < 200; i++) {
+            records.reject(open("anna"), Entry.getDefaultInstance());
+        }
+        records.reject(oldest, Entry.getDefaultInstance());
+
+        assertThat(records.list())
+                .hasSize(200)
+                .extracting(Entry::getId)
+                .startsWith(1L, 3L)
+                .endsWith(201L);
+        assertThat(open("anna").getId()).isEqualTo(202);
+    }
+
+    @Test
+    void approvalsOfAnEarlierChangeMakeRoom() {
+        Entry entry = open("anna");
+        for (int i = 0; i < 32; i++) {
+            records.approve(entry, approval(i, "first"));
+        }
+        Approval large = approval(1, "second").toBuilder()
+                .setLogin(Login.newBuilder().addGroups("g".repeat(20_000)))
+                .build();
+
+        assertThatThrownBy(() -> records.approve(entry, approval(32, "first"))).hasMessageContaining("32 approvals");
+        assertThatThrownBy(() -> records.approve(entry, large)).hasMessageContaining("groups and claims");
+        assertThat(requireNonNull(records.approve(entry, approval(32, "second")))
+                        .getApprovalsList())
+                .hasSize(32)
+                .extracting(Approval::getApprover)
+                .startsWith("p1")
+                .endsWith("p32");
+    }
+}
