@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.Violation;
@@ -92,6 +93,21 @@ class RightsTest {
             assertRefused(
                     Reason.FORBIDDEN, "team may not read", () -> team.head(null).write(write, COMMIT));
         }
+    }
+
+    @Test
+    void theConflictOfAReadableListDoesNotShowTheHiddenNodeThatHasIt() {
+        root.branch("side", "main").setField("/notes/0", "text", "theirs");
+        root.setField("/notes/0", "text", "ours");
+        TreeHead head = team(root, Grant.writing("/notes/*")).head(null);
+
+        assertThat(head.write(new Write.Merge("side"), DRY_RUN).conflicts().toString())
+                .contains("notes")
+                .doesNotContain("north");
+        assertThatThrownBy(() -> head.write(new Write.Merge("side"), COMMIT))
+                .isInstanceOfSatisfying(
+                        MergeConflictException.class,
+                        e -> assertThat(e.conflicts().toString()).doesNotContain("north"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.revtree.service.filter;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
@@ -42,8 +43,7 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
         try {
             return write.get();
         } catch (MergeConflictException e) {
-            refuseHidden(e.conflicts());
-            throw e;
+            throw new MergeConflictException(conflicts(e.conflicts()));
         } catch (RuleViolationException e) {
             List<Violation> shown = violations(e.violations());
             throw new RuleViolationException(shown, shown.size(), e.remedy());
@@ -75,10 +75,24 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
         if (!filter.hides()) {
             return whole;
         }
-        refuseHidden(whole.conflicts());
+        List<Conflict> conflicts = conflicts(whole.conflicts());
         List<Violation> shown = violations(whole.violations());
         return new ConfigPreview(
-                filter.changes(state, whole.changes()), whole.conflicts(), shown, shown.size(), whole.changeId());
+                filter.changes(state, whole.changes()), conflicts, shown, shown.size(), whole.changeId());
+    }
+
+    private List<Conflict> conflicts(List<Conflict> all) {
+        refuseHidden(all);
+        return all.stream()
+                .map(each -> filter.mayRead(state, each.path()) ? each : withoutOwner(each))
+                .toList();
+    }
+
+    /** Returns the conflict of a readable container without keys. Its sides are versions of the hidden node that has it. */
+    private static Conflict withoutOwner(Conflict conflict) {
+        Message side = conflict.ours() == null ? conflict.theirs() : conflict.ours();
+        Message empty = side == null ? null : side.getDefaultInstanceForType();
+        return new Conflict(conflict.path(), conflict.field(), empty, empty, empty, conflict.values());
     }
 
     /** Refuses a commit with a conflict that the caller may not see. */
