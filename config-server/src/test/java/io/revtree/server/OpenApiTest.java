@@ -188,18 +188,20 @@ class OpenApiTest {
                 .hasSize(DESCRIPTION.getAsJsonObject("paths").size());
     }
 
+    /** Returns the routes of a server with metrics. */
+    static Routes routes(io.revtree.ConfigRoot root) {
+        return new Routes(
+                new LoginResource(new Sessions(), new AuditLog(false, event -> {})),
+                new WatchResource(new RootService(root, false), new io.revtree.server.watch.Watches()),
+                new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
+                () -> "");
+    }
+
     @Test
     void everyRouteIsDescribedAndNoOther() {
         Set<String> routes = Stream.concat(
                         Routes.OPEN.stream(),
-                        new Routes(
-                                        new LoginResource(new Sessions(), new AuditLog(false, event -> {})),
-                                        new WatchResource(
-                                                new RootService(network.root, false),
-                                                new io.revtree.server.watch.Watches()),
-                                        new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
-                                        metrics::scrape)
-                                .all().stream().map(Route::path))
+                        routes(network.root).all().stream().map(Route::path))
                 .map(route -> route.replace("/*", ""))
                 .filter(route -> !NOT_DESCRIBED.contains(route))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -1,0 +1,78 @@
+package io.revtree.server;
+
+import io.revtree.server.TwinClient.Answer;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The only ways in which the answers of two trees with the same readable part may differ. Those that depend on hidden data are the
+ * exceptions in {@code docs/access.md}; add none here without adding it there. {@link Twin} numbers the ids of commits.
+ */
+final class AllowedDifferences {
+
+    private record Blank(Pattern text, String replacement) {
+
+        Blank(String text, String replacement) {
+            this(Pattern.compile(text), replacement);
+        }
+    }
+
+    private static final List<Blank> BLANKS = List.of(
+            // The exception: the id of a change.
+            new Blank("(\"change_id\": ?\")\\w+", "$1"),
+            new Blank("(not make the expected change \\w+, but )\\w+", "$1"),
+            // These differ between any two servers.
+            new Blank("(?m)^(date|content-length): .*", "$1"),
+            new Blank("(\"(?:now|left)\":)[^,}]*", "$1"),
+            new Blank("(?m)^(set-cookie: )[^;]*", "$1"),
+            new Blank("(?m)^(# \\w+ )?revtree_server_(requests|grpc|watches).*\n?", ""));
+
+    /** The exception: the refusal of a write by a rule or a conflict with hidden nodes, or because it would change some. */
+    private static final Pattern HIDDEN_REFUSAL = Pattern.compile("a part of the tree that (you|it) may not read");
+
+    /** The exception: a write below a hidden node that does not exist. */
+    private static final Pattern MISSING_NODE = Pattern.compile(": there is no node (/[^;\"]*)");
+
+    private static final Pattern LISTED_COMMITS = Pattern.compile("(?<=name one of )<commit-[^\"]*");
+
+    private AllowedDifferences() {}
+
+    /** Returns an answer without the parts that may differ. */
+    static String comparable(RequestLine request, Answer answer) {
+        String text = answer.toString();
+        for (Blank blank : BLANKS) {
+            text = blank.text.matcher(text).replaceAll(blank.replacement);
+        }
+        // The exception: commits with equal sequence numbers are listed by their ids.
+        text = LISTED_COMMITS
+                .matcher(text)
+                .replaceAll(found ->
+                        Stream.of(found.group().split(", ", -1)).sorted().collect(Collectors.joining(", ")));
+        // Sealing is random.
+        return request.names("seal") ? text.replaceAll("(\"sealed\": ?\")[^\"]*", "$1") : text;
+    }
+
+    /** The exception: a reconciler records a target as a whole, so its state also tells of the hidden nodes in a readable one. */
+    static boolean isAboutPartlyHiddenTarget(RequestLine request, TwinState state, RandomRules rules) {
+        return Stream.of("reconciler", "target", "arrival").anyMatch(request::names)
+                && state.targets().keySet().stream().anyMatch(target -> {
+                    String[] parts = target.split("(?=/)", 2);
+                    return (request.names("listreconcilers")
+                                    || request.path().endsWith("reconcilers")
+                                    || request.toString().contains(parts[0]))
+                            && rules.mayRead(parts[1])
+                            && !rules.mayReadAllOf(parts[1]);
+                });
+    }
+
+    /** Returns whether an answer to a write is one of the refusals that may depend on hidden nodes. */
+    static boolean isRefusalByHiddenNodes(RequestLine request, Answer answer, RandomRules rules) {
+        Matcher missing = MISSING_NODE.matcher(answer.text());
+        return (request.kind() == RequestLine.Kind.WRITE || request.names("plan"))
+                && (HIDDEN_REFUSAL.matcher(answer.text()).find()
+                        || (missing.find() && !rules.mayRead(missing.group(1))));
+    }
+}

@@ -1,0 +1,165 @@
+package io.revtree.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.status.DeadlineStatus;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.TargetQuery;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * All that a request can change in a tree, and the check that the caller had the right to each change.
+ *
+ * @param reconcilers the reason of the pause of each reconciler
+ * @param targets the record of each target, by its reconciler's name and its path
+ */
+record TwinState(
+        Map<String, Commit> branches,
+        Map<String, Commit> tags,
+        Map<CommitId, List<Object>> waiting,
+        Map<String, String> reconcilers,
+        Map<String, Object> targets,
+        Map<Long, Entry> proposals) {
+
+    static TwinState of(Twin twin) {
+        Map<String, String> reconcilers = new TreeMap<>();
+        Map<String, Object> targets = new TreeMap<>();
+        for (ReconcilerStatus each : twin.root().reconcilers().list()) {
+            reconcilers.put(each.name(), String.valueOf(each.paused()));
+            twin.root()
+                    .reconcilers()
+                    .targets(each.name(), TargetQuery.ALL)
+                    .forEach(target -> targets.put(each.name() + target.path(), target));
+        }
+        Map<CommitId, List<Object>> waiting = new HashMap<>();
+        for (DeadlineStatus each : twin.waiting().values()) {
+            waiting.put(each.commit(), List.of(each.branch(), each.state(), each.deadline()));
+        }
+        return new TwinState(
+                twin.root().branches(),
+                twin.root().tags(),
+                waiting,
+                reconcilers,
+                targets,
+                twin.root().proposalRecords().list().stream().collect(Collectors.toMap(Entry::getId, entry -> entry)));
+    }
+
+    /** Fails unless the caller may make all changes from this state to a later one. */
+    void checkChangesTo(TwinState after, Twin twin, RandomRules rules, RequestLine request) {
+        if (request.kind() != RequestLine.Kind.WRITE
+                || request.value("dry_run", "").equals("true")) {
+            assertThat(after)
+                    .as("the state after a request that must change nothing")
+                    .isEqualTo(this);
+            return;
+        }
+        assertThat(after.reconcilers).isEqualTo(reconcilers);
+        assertThat(after.tags.entrySet()).containsAll(tags.entrySet());
+        for (String tag : changed(tags, after.tags)) {
+            assertThat(branches).as("the branches beside a new tag").doesNotContainKey(tag);
+        }
+        for (String branch : changed(branches, after.branches)) {
+            checkBranch(branch, after, twin, rules, request);
+        }
+        waiting.forEach((commit, status) -> {
+            if (!status.equals(after.waiting.get(commit)) && after.branches.containsKey((String) status.get(0))) {
+                assertThat(changedNodes(twin, twin.commit(commit).parents().get(0), commit))
+                        .as("the nodes of a waiting commit that the caller has decided on")
+                        .allMatch(node -> rules.mayWrite((String) status.get(0), node));
+            }
+        });
+        assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
+        proposals.forEach(
+                (id, entry) -> checkProposal(entry, Objects.requireNonNull(after.proposals.get(id)), twin, rules));
+        if (after.branches.equals(branches)) {
+            assertThat(changed(targets, after.targets))
+                    .as("the retried targets")
+                    .allMatch(target -> rules.mayWrite("main", target.substring(target.indexOf('/'))));
+        }
+    }
+
+    private void checkBranch(String branch, TwinState after, Twin twin, RandomRules rules, RequestLine request) {
+        Commit from = branches.get(branch);
+        Commit to = after.branches.get(branch);
+        // The branch that a write with propose has made has the rights of its target, and no protection.
+        Entry owner = after.proposals.values().stream()
+                .filter(entry -> entry.getBranch().equals(branch) && branch.equals("proposals/" + entry.getId()))
+                .findFirst()
+                .orElse(null);
+        if (owner != null && to == null && !proposals.containsValue(owner)) {
+            return; // it ends with its proposal
+        } else if (to == null || (from == null && (owner == null || proposals.containsKey(owner.getId())))) {
+            assertThat(rules.mayCreateOrDelete(branch))
+                    .as("the right to create or delete " + branch)
+                    .isTrue();
+            assertThat(tags).as("the tags beside a new branch").doesNotContainKey(from == null ? branch : "");
+            return;
+        }
+        String target = owner == null ? branch : owner.getInto();
+        CommitId start = Objects.requireNonNull(from == null ? branches.get(target) : from)
+                .id();
+        Set<String> nodes = changedNodes(twin, start, to.id());
+        assertThat(nodes).as("the changed nodes of " + branch).allMatch(node -> rules.mayWrite(target, node));
+        if (owner == null && !request.names("rollback") && !hasApprovedLanding(after, to)) {
+            assertThat(nodes).as("the changed nodes of " + branch).noneMatch(node -> rules.isProtected(branch, node));
+        }
+        assertThat(twin.root().mergeBase(start.toString(), to.id().toString()).id())
+                .as("the commit that the new head of " + branch + " descends from")
+                .isEqualTo(start);
+    }
+
+    private boolean hasApprovedLanding(TwinState after, Commit commit) {
+        return proposals.values().stream()
+                .anyMatch(open -> open.getApprovalsCount() > 0
+                        && Objects.requireNonNull(after.proposals.get(open.getId()))
+                                .getCommit()
+                                .equals(commit.id().toString()));
+    }
+
+    /** Checks a new approval, and the rejection of another's proposal. */
+    private void checkProposal(Entry before, Entry after, Twin twin, RandomRules rules) {
+        boolean isOwn = before.getProposer().equals(RandomRules.CALLER);
+        boolean isRejected = before.getState() != after.getState() && after.getState() == Entry.State.REJECTED;
+        boolean isApproved = after.getState() == Entry.State.OPEN
+                && !before.getApprovalsList().equals(after.getApprovalsList());
+        assertThat(isApproved && isOwn).as("an approval by the proposer").isFalse();
+        if (isApproved || (isRejected && !isOwn)) {
+            Commit head = Objects.requireNonNull(branches.get(before.getBranch()));
+            Set<String> nodes = changedNodes(
+                    twin,
+                    twin.root()
+                            .mergeBase(before.getInto(), head.id().toString())
+                            .id(),
+                    head.id());
+            // A change that the target has got meanwhile is not the proposal's any more.
+            nodes.retainAll(changed(twin.nodes(before.getInto()), twin.nodes(head.id())));
+            assertThat(nodes).as("the nodes of a reviewed proposal").allMatch(rules::mayRead);
+            assertThat(nodes)
+                    .as("the protected nodes of a reviewed proposal")
+                    .allMatch(node -> rules.mayApprove(node) || !rules.isProtected(before.getInto(), node));
+        }
+    }
+
+    private static Set<String> changedNodes(Twin twin, CommitId from, CommitId to) {
+        Map<String, Message> before = twin.nodes(from);
+        return changed(before, twin.nodes(to));
+    }
+
+    private static Set<String> changed(Map<String, ?> before, Map<String, ?> after) {
+        Set<String> keys = new TreeSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        keys.removeIf(key -> Objects.equals(before.get(key), after.get(key)));
+        return keys;
+    }
+}
