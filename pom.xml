@@ -88,6 +88,7 @@
     <version.jspecify>1.0.1</version.jspecify>
     <version.lit-html>3.3.2</version.lit-html>
     <version.micrometer>1.18.0</version.micrometer>
+    <version.keycloak>26.7.3</version.keycloak>
     <version.lettuce>7.8.0.RELEASE</version.lettuce>
     <version.netty>4.2.20.Final</version.netty>
     <version.nimbus-jose>10.10</version.nimbus-jose>

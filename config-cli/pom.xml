@@ -17,6 +17,7 @@
   <properties>
     <!-- The tests of this module take the longest. Two JVMs share their classes. -->
     <forkCount>2</forkCount>
+    <keycloak.skip>true</keycloak.skip>
   </properties>
 
   <dependencies>
@@ -141,6 +142,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <version>${version.selenium}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-support</artifactId>
+      <version>${version.selenium}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>${version.commonmark}</version>
@@ -205,7 +218,36 @@
               </artifactItems>
             </configuration>
           </execution>
+          <execution>
+            <!-- For KeycloakIT, in the profile keycloak. -->
+            <id>keycloak</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${keycloak.skip}</skip>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.keycloak</groupId>
+                  <artifactId>keycloak-quarkus-dist</artifactId>
+                  <version>${version.keycloak}</version>
+                  <type>zip</type>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <keycloak.home>${project.build.directory}/keycloak-${version.keycloak}</keycloak.home>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <!-- The list of the libraries in the jar, with their licences. -->
@@ -284,6 +326,18 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- KeycloakIT runs on request, since Keycloak is a download of 177 MB and takes a minute to start. -->
+      <id>keycloak</id>
+      <activation>
+        <property>
+          <name>revtree.it.keycloak</name>
+        </property>
+      </activation>
+      <properties>
+        <keycloak.skip>false</keycloak.skip>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -257,7 +257,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- The issuer for tests, which those of the command line use too. -->
+            <!-- The issuer and the browser for tests, which those of the command line use too. -->
             <goals>
               <goal>test-jar</goal>
             </goals>
@@ -265,6 +265,8 @@
               <archive combine.self="override"/>
               <includes>
                 <include>**/TestIssuer*.class</include>
+                <include>**/Browser*.class</include>
+                <include>**/Chromium*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -21,6 +21,7 @@ public final class RunningCommand implements AutoCloseable {
     private final CompletableFuture<Integer> code = new CompletableFuture<>();
     private final PrintStream stderr = System.err;
     private final Thread thread;
+    private int expectedCode;
 
     RunningCommand(Map<String, String> environment, String... args) {
         Terminal terminal = new Terminal(InputStream.nullInputStream(), printed, printed, environment);
@@ -54,11 +55,17 @@ public final class RunningCommand implements AutoCloseable {
         return printed.toString(UTF_8);
     }
 
+    /** Waits until the command ends by itself, and returns its exit code, which {@link #close} then accepts. */
+    public int awaitExit() {
+        expectedCode = code.orTimeout(2, TimeUnit.MINUTES).join();
+        return expectedCode;
+    }
+
     @Override
     public void close() {
         thread.interrupt();
         try {
-            assertThat(code.orTimeout(2, TimeUnit.MINUTES).join()).as(printed()).isZero();
+            assertThat(code.orTimeout(2, TimeUnit.MINUTES).join()).as(printed()).isEqualTo(expectedCode);
         } finally {
             System.setErr(stderr);
         }

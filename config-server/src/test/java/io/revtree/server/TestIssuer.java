@@ -75,6 +75,7 @@ public final class TestIssuer implements AutoCloseable {
     private boolean hangs;
     private boolean showsLink;
     private boolean deniesDevices;
+    private boolean slowsDown;
 
     private record Code(String user, Map<String, String> request) {}
 
@@ -220,6 +221,11 @@ public final class TestIssuer implements AutoCloseable {
     /** Shows a page with a link in place of each redirect. Its origin is opaque, so a browser returns as from another site. */
     public synchronized void showLink() {
         showsLink = true;
+    }
+
+    /** Answers the next question of a device flow with {@code slow_down}. */
+    public synchronized void slowDownOnce() {
+        slowsDown = true;
     }
 
     /** Ends all refresh tokens. */
@@ -390,6 +396,10 @@ public final class TestIssuer implements AutoCloseable {
         }
         if (now().isAfter(device.expiry)) {
             return error("expired_token");
+        }
+        if (slowsDown) {
+            slowsDown = false;
+            return error("slow_down");
         }
         if (user == null) {
             return error(deniesDevices ? "access_denied" : "authorization_pending");
