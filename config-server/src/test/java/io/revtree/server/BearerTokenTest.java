@@ -23,6 +23,8 @@ import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.Node;
+import io.revtree.v1.TreeProtos.WatchEvent;
+import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -30,6 +32,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -178,6 +181,21 @@ class BearerTokenTest {
             assertThatThrownBy(() -> client.with("authorization", "Bearer " + anna(claims -> claims.put("exp", 1)))
                             .call("Get", get, Node.getDefaultInstance()))
                     .hasMessageStartingWith("UNAUTHENTICATED: the token has expired");
+        }
+    }
+
+    @Test
+    void anExpiredTokenEndsAWatchOverGrpc() {
+        try (GrpcClient client = GrpcClient.of(sso.network.server.uri())) {
+            Iterator<WatchEvent> events = client.with("authorization", "Bearer " + anna()).stream(
+                    "Watch",
+                    WatchRequest.newBuilder().setPattern("/devices/*").build(),
+                    WatchEvent.getDefaultInstance());
+            assertThat(events.next().getPosition()).isNotEmpty();
+
+            issuer.advance(TestIssuer.LIFETIME.plusSeconds(30));
+
+            assertThatThrownBy(() -> events.forEachRemaining(event -> {})).hasMessageContaining("watch again");
         }
     }
 

@@ -9,6 +9,7 @@ import io.revtree.service.access.Identity;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ public final class Issuers implements Login {
     /** How long a request waits for an issuer at most. */
     public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private static final int VERIFIED_MAX = 1_000;
+    /** The length of all remembered tokens together; their identities take a few times as much. */
+    private static final int VERIFIED_CHARS_MAX = 2 << 20;
 
     private final Supplier<List<Issuer>> inForce;
     private final InstantSource time;
@@ -31,6 +33,9 @@ public final class Issuers implements Login {
 
     /** Tokens whose signature need not be checked again, the least recently used first; guarded by itself. */
     private final Map<String, Token> verified = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Guarded by {@link #verified}. */
+    private int verifiedChars;
 
     private record Known(List<Issuer> settings, Map<String, TrustedIssuer> byName) {}
 
@@ -113,9 +118,12 @@ public final class Issuers implements Login {
 
     private void remember(String text, Token token) {
         synchronized (verified) {
-            verified.put(text, token);
-            if (verified.size() > VERIFIED_MAX) {
-                verified.remove(verified.keySet().iterator().next());
+            if (verified.put(text, token) == null) {
+                verifiedChars += text.length();
+            }
+            for (Iterator<String> oldest = verified.keySet().iterator(); verifiedChars > VERIFIED_CHARS_MAX; ) {
+                verifiedChars -= oldest.next().length();
+                oldest.remove();
             }
         }
     }
