@@ -220,6 +220,9 @@ class AccessFileTest {
         assertThat(unchanged.problems()).isEmpty();
         assertThat(unchanged.get()).isSameAs(before);
         assertReads(ahead, "/boxes/a");
+        assertThat(AccessFile.open(first, root).problems())
+                .as("a start with the old name")
+                .isEmpty();
     }
 
     private static HttpResponse<String> get(ServedNetwork served, String token, String path) {
