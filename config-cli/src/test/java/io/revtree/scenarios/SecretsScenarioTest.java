@@ -27,6 +27,20 @@ class SecretsScenarioTest {
     private final Stage stage = STAGES.nextWithSecrets();
 
     @Scenario
+    void aProposedSecretIsSealedInItsReviewAndLandsAsItWasApproved(Kind kind) {
+        Door anna = stage.door(kind, "anna");
+        Door ada = stage.door(kind, "ada");
+        anna.write(patch(OLT, "{password: swordfish}").propose());
+
+        JsonObject review = ada.review(1);
+        assertThat(review.toString()).contains("revtree:sealed:").doesNotContain("swordfish", "hunter");
+        String change = Answers.text(review.getAsJsonObject("change"), "change_id");
+        ada.approve(1, change);
+        anna.land(1, change);
+        assertThat(ada.reveal(OLT).node().toString()).contains("swordfish");
+    }
+
+    @Scenario
     void aWriterSetsAndSealsSecretsThatOnlyAnAdminReveals(Kind kind) {
         Door anna = stage.door(kind, "anna");
         String key = anna.seal(OLT, "private_key", "line\n");
