@@ -112,7 +112,7 @@ class ConfirmingTest {
         List<String> commands = uses.stream()
                 .filter(use -> use.endsWith(" --dry-run") || use.endsWith(" -m"))
                 .map(use -> use.substring(0, use.indexOf(' ')))
-                .filter(command -> !command.equals("plan"))
+                .filter(command -> !List.of("plan", "reject").contains(command))
                 .distinct()
                 .toList();
         assertThat(commands).contains("set", "edit", "merge", "init").allSatisfy(command -> {

@@ -272,7 +272,8 @@ class SameAnswersTest {
         compare.run();
         assertThat(remote.reject(1, words).reason()).isEqualTo(words);
         new RootService(site.root, false).as("ben").proposals().approve(id, change, 0);
-        assertThat(remote.land(id, change, 1).commit()).isEqualTo(site.root.head());
+        assertThat(remote.land(id, change, 1).commit())
+                .isEqualTo(site.root.head().commit());
         compare.run();
     }
 
