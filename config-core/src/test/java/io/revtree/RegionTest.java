@@ -123,6 +123,8 @@ class RegionTest extends HookedRoots {
 
                 assertThat(bound.extent(newest, "/places/a")).isEqualTo(Extent.ALL);
                 assertThat(bound.extent(newest, "/sites/a")).isEqualTo(Extent.NONE);
+                assertThat(newest.region(List.of("/labs/a")).extent(newest, "/sites/a"))
+                        .isEqualTo(Extent.ALL);
                 assertThat(newest.region(List.of("/places/a")).extent(server.at("main~2"), "/sites/a"))
                         .isEqualTo(Extent.ALL);
             }

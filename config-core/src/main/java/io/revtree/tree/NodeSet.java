@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,15 +55,21 @@ public final class NodeSet {
             ChildField bound = type == null ? null : type.child(field.number());
             // A newer field goes by its own name, unless the patterns mean another field by that name.
             boolean isNameTaken = bound == null && type != null && type.child(field.name()) != null;
-            Trie named = isNameTaken ? null : trie.next.get((bound == null ? field : bound).name());
+            ChildField meant = bound == null ? field : bound;
+            List<Trie> named = isNameTaken
+                    ? List.of()
+                    : Stream.concat(Stream.of(meant.name()), meant.otherNames().stream())
+                            .map(trie.next::get)
+                            .filter(Objects::nonNull)
+                            .toList();
             ChildField inside = bound != null && bound.isContainer() ? bound : null;
             for (Trie each : trie.after(named)) {
                 new Cursor(bound == null ? null : bound.type(), inside, each).addTo(cursors);
             }
         }
 
-        /** Adds the cursors after a key that leads to a part of the trie, or after one that no pattern names. */
-        void advance(@Nullable Trie named, Set<Cursor> cursors) {
+        /** Adds the cursors after a key, which leads to some parts of the trie by name. */
+        void advance(List<Trie> named, Set<Cursor> cursors) {
             trie.after(named).forEach(each -> new Cursor(type, null, each).addTo(cursors));
         }
     }
@@ -93,11 +101,8 @@ public final class NodeSet {
             at.accepts = true;
         }
 
-        private List<Trie> after(@Nullable Trie named) {
-            List<Trie> tries = new ArrayList<>();
-            if (named != null) {
-                tries.add(named);
-            }
+        private List<Trie> after(List<Trie> named) {
+            List<Trie> tries = new ArrayList<>(named);
             Trie one = next.get(PathPattern.ONE);
             if (one != null) {
                 tries.add(one);

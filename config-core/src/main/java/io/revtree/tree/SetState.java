@@ -229,7 +229,7 @@ public final class SetState {
 
     private Children findChildren(ChildField field) {
         Set<Cursor> others = new HashSet<>();
-        cursors.forEach(cursor -> cursor.advance((NodeSet.Trie) null, others));
+        cursors.forEach(cursor -> cursor.advance(List.of(), others));
         Map<Key, Set<Cursor>> byKey = new TreeMap<>();
         for (Cursor cursor : cursors) {
             // The values of an enum in a key can be renamed too.
@@ -238,7 +238,7 @@ public final class SetState {
             cursor.trie().next.forEach((segment, trie) -> {
                 Key key = segment.startsWith(PathPattern.ONE) ? null : keys.parse(segment);
                 if (key != null) {
-                    cursor.advance(trie, byKey.computeIfAbsent(key, unused -> new HashSet<>(others)));
+                    cursor.advance(List.of(trie), byKey.computeIfAbsent(key, unused -> new HashSet<>(others)));
                 }
             });
         }
