@@ -7,6 +7,7 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.MergeConflictException;
+import io.revtree.Region;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.Violation;
@@ -19,8 +20,10 @@ import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Audit;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
+import io.revtree.service.access.Permit;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -57,10 +60,13 @@ class RightsTest {
     }
 
     private static TreeService team(ConfigRoot root, Grant... grants) {
+        return new RootService(root, false).as(permit(root, grants));
+    }
+
+    private static Permit permit(ConfigRoot root, Grant... grants) {
         AccessPolicy policy = caller -> List.of(grants);
-        return new RootService(root, false)
-                .as(new Access(root, () -> policy, caller -> caller)
-                        .permit(new Identity("team", Identity.Ceiling.WRITE), Audit.NONE));
+        return new Access(root, () -> policy, caller -> caller)
+                .permit(new Identity("team", Identity.Ceiling.WRITE), Audit.NONE);
     }
 
     private static void setVlans(ConfigBranch branch, int vlan, String... paths) {
@@ -181,6 +187,15 @@ class RightsTest {
         assertRefused(
                 Reason.FORBIDDEN, "name of a tag", () -> team.setRef(RefKind.BRANCH, "v1", null, RefCondition.NONE));
         assertRefused(Reason.FORBIDDEN, "only admins", () -> team.deleteRef(RefKind.BRANCH, "main", RefCondition.NONE));
+    }
+
+    @Test
+    void theBranchOfAProposalOffersTheRightsOfItsTarget() {
+        Grant onMain = new Grant(List.of(), List.of(OWN + "/**"), List.of(), List.of(), List.of("main"));
+        team(root, onMain).head(null).write(set(OWN, "vlan=7"), COMMIT.by(Passage.PROPOSAL));
+
+        assertThat(permit(root, onMain).allowed("proposals/1", OWN).write()).isEqualTo(Region.Extent.ALL);
+        assertThat(permit(root, onMain).allowed("proposals/2", OWN).write()).isEqualTo(Region.Extent.NONE);
     }
 
     private String waiting(String message, int vlan, String... paths) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The caller's rights at a place and its children, so that a page offers only what may be done: {@code GET /v1/rights}. */
 final class RightsResource {
@@ -35,15 +36,23 @@ final class RightsResource {
                     + CHILDREN_MAX + " children at once");
         }
         Permit permit = call.permit();
-        Allowed own = permit.allowed(branch, path);
         ConfigPath parent = ConfigPath.parse(path);
+        List<Allowed> all = permit.allowed(
+                branch,
+                Stream.concat(
+                                Stream.of(path),
+                                names.stream().map(name -> parent.with(name).toString()))
+                        .toList());
+        Allowed own = all.get(0);
         Map<String, Allowed> children = new LinkedHashMap<>();
-        names.forEach(name ->
-                children.put(name, permit.allowed(branch, parent.with(name).toString())));
+        for (int i = 0; i < names.size(); i++) {
+            children.put(names.get(i), all.get(i + 1));
+        }
+        boolean mayWrite = permit.writable(permit.judgedAs(branch)) != Region.NONE;
         boolean mayManage = call.admission().mayManageBranch().test(branch);
         return Reply.object(out -> {
             out.name("branch").value(branch);
-            out.name("may_write_branch").value(permit.writable(branch) != Region.NONE);
+            out.name("may_write_branch").value(mayWrite);
             out.name("may_manage_branch").value(mayManage);
             out.name("may_tag").value(permit.writesAnywhere());
             write(out.name("rights"), own);

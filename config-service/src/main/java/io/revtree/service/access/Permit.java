@@ -1,10 +1,12 @@
 package io.revtree.service.access;
 
+import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.request.RequestException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The rights of one caller at one moment: those of the policy, cut down to the caller's role. Immutable. */
@@ -111,12 +113,31 @@ public final class Permit {
      * @throws io.revtree.ConfigException if the schema has no such place
      */
     public Allowed allowed(String branch, String path) {
-        var root = access.root();
+        return allowed(branch, List.of(path)).get(0);
+    }
+
+    /** Returns the rights at several places, in their order, for one look at the store. */
+    public List<Allowed> allowed(String branch, List<String> paths) {
+        ConfigRoot root = access.root();
         ConfigSnapshot state = root.findBranch(branch) == null
                 ? root.head()
                 : root.branch(branch).head();
+        String judgedAs = judgedAs(branch);
+        List<Protected> protections = judgedAs.equals(branch) ? protections(branch) : List.of();
+        return paths.stream()
+                .map(path -> allowed(state, writable(judgedAs), protections, path))
+                .toList();
+    }
+
+    /** Returns the branch whose rights hold on another: the target, for one that was made for a proposal; otherwise itself. */
+    public String judgedAs(String branch) {
+        return Objects.requireNonNullElse(
+                policy == null ? null : access.root().proposalRecords().targetOf(branch), branch);
+    }
+
+    private Allowed allowed(ConfigSnapshot state, Region writable, List<Protected> protections, String path) {
         Region.Extent protect = Region.Extent.NONE;
-        for (Protected each : protections(branch)) {
+        for (Protected each : protections) {
             Region.Extent own = each.region.extent(state, path);
             if (!own.hasPlace() && each.region.isChangedAt(state, path)) {
                 own = Region.Extent.ALL; // a container without keys changes as a whole
@@ -125,7 +146,7 @@ public final class Permit {
         }
         return new Allowed(
                 readable().extent(state, path),
-                writable(branch).extent(state, path),
+                writable.extent(state, path),
                 revealable().extent(state, path),
                 approvable().extent(state, path),
                 protect);

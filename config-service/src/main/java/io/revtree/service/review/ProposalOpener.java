@@ -46,9 +46,9 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
     }
 
     /** Returns the guard of commits to a branch. One that was made for a proposal has the rights of its target, and no protection. */
-    public static WriteGuard guard(ConfigRoot root, Permit permit, String branch, Passage passage) {
-        String target = permit.hasPolicy() ? root.proposalRecords().targetOf(branch) : null;
-        return target == null
+    public static WriteGuard guard(Permit permit, String branch, Passage passage) {
+        String target = permit.judgedAs(branch);
+        return target.equals(branch)
                 ? new WriteGuard(permit, branch, passage)
                 : new WriteGuard(permit, target, passage == Passage.DIRECT ? Passage.PROPOSAL : passage);
     }
@@ -60,7 +60,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         } else if (branch.equals(into)) {
             throw RequestException.malformed(
                     "branch '" + branch + "' cannot be merged into itself; name the branch that has the change");
-        } else if (permit.writable(guard(root, permit, branch, Passage.DIRECT).branch()) == Region.NONE) {
+        } else if (permit.writable(permit.judgedAs(branch)) == Region.NONE) {
             throw permit.refusal("propose branch '" + branch + "', on which it may not write");
         }
         Entry.Builder entry = entry(into, deadline);

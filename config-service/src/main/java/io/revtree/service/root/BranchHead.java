@@ -171,14 +171,13 @@ final class BranchHead extends SnapshotState implements TreeHead {
     }
 
     private CommitOptions guard(WriteOptions options) {
-        return ProposalOpener.guard(root, filter.permit(), branch(), options.passage())
+        return ProposalOpener.guard(filter.permit(), branch(), options.passage())
                 .options();
     }
 
     /** Returns the branch whose rights hold on this one. */
     private String rightsBranch() {
-        return ProposalOpener.guard(root, filter.permit(), branch(), Passage.DIRECT)
-                .branch();
+        return ProposalOpener.guard(filter.permit(), branch(), Passage.DIRECT).branch();
     }
 
     private ConfigBranch target(CommitOptions rights, boolean mayUseKey, WriteOptions options) {
