@@ -146,11 +146,10 @@ export async function proposeButton(page, branch, into) {
     ifFound(get('/v1/branches', {name: into})),
     ifFound(get('/v1/proposals')),
   ]);
-  if (!head || !target || !open || branch === into) return nothing;
+  if (!head || !target || !open || head.id === target.id) return nothing;
   const known = open.proposals.find((one) => one.branch === branch && one.into === into);
   if (known) return html`<a class="button" href=${hrefOf(known)}>See proposal #${known.id}</a>`;
-  const rights = await Promise.all([branch, into].map((name) => branchRights(page, name)));
-  if (!rights.some((one) => one.may_write_branch)) return nothing;
+  if (!(await branchRights(page, branch)).may_write_branch) return nothing;
   return html`<button class="main" @click=${() => propose(page, branch, into, head)}>Propose</button>`;
 }
 
