@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // set before the tests
 class KeycloakIT {
 
+    private static final String MANUAL_URL = "https://login.example/realms/corp";
     private static final String OLT = "/devices/olt-1";
 
     private String url;
@@ -59,9 +60,13 @@ class KeycloakIT {
 
         String manual = Files.readString(Path.of("../docs/sso.md")).split("\n## Keycloak\n", 2)[1];
         String access = manual.split("```yaml\n", 2)[1].split("```", 2)[0];
+        assertThat(access)
+                .as("the only address, which is replaced")
+                .containsOnlyOnce("://")
+                .contains(MANUAL_URL);
         CommandLineRun admin = new CommandLineRun(folder).initSmall();
 
-        Path file = admin.file("access.yaml", access.replace("https://login.example/realms/corp", keycloak.issuer()));
+        Path file = admin.file("access.yaml", access.replace(MANUAL_URL, keycloak.issuer()));
         store = KvStores.open("rocksdb:" + admin.store());
         root = ConfigRoot.builder(store).load();
         server = RevtreeServer.builder(root)

@@ -1,11 +1,13 @@
 package io.revtree.cli.credentials;
 
 import io.revtree.cli.client.Credentials;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.cli.terminal.UsageFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,20 @@ public final class GivenToken {
         }
         String first = read(file, terminal);
         boolean isFile = !file.equals("-") && !file.matches("/dev/(stdin|fd/.*)") && Files.isRegularFile(Path.of(file));
-        return isFile ? () -> read(file, terminal) : fixed(first);
+        return isFile ? following(file, first, terminal) : fixed(first);
+    }
+
+    /** Keeps the last token while the file has none. A script may delete the file once its command runs. */
+    private static Credentials following(String file, String first, Terminal terminal) {
+        AtomicReference<String> last = new AtomicReference<>(first);
+        return () -> {
+            try {
+                last.set(read(file, terminal));
+            } catch (CommandFault | UsageFault e) {
+                // The server decides whether the last one still holds.
+            }
+            return last.get();
+        };
     }
 
     private static Credentials fixed(String token) {

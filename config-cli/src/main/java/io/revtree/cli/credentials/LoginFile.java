@@ -13,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -49,12 +50,23 @@ public final class LoginFile {
      * @param server the URL of the server without options
      */
     public static @Nullable LoginFile of(String server, Terminal terminal) {
+        try {
+            Path settings = settingsFolder(terminal);
+            return settings == null
+                    ? null
+                    : new LoginFile(server, settings.resolve("revtree").resolve("logins"));
+        } catch (InvalidPathException e) {
+            return null; // A command may need no login at all.
+        }
+    }
+
+    private static @Nullable Path settingsFolder(Terminal terminal) {
         String settings = terminal.variable("XDG_CONFIG_HOME");
         if (settings != null && Path.of(settings).isAbsolute()) { // a relative one could lead into a checkout
-            return new LoginFile(server, Path.of(settings, "revtree", "logins"));
+            return Path.of(settings);
         }
         String home = terminal.variable("HOME") != null ? terminal.variable("HOME") : terminal.variable("USERPROFILE");
-        return home == null ? null : new LoginFile(server, Path.of(home, ".config", "revtree", "logins"));
+        return home == null ? null : Path.of(home, ".config");
     }
 
     private Path path() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.RunningCommand;
+import io.revtree.cli.client.Credentials;
+import io.revtree.cli.credentials.GivenToken;
 import io.revtree.cli.credentials.SavedLogin;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.server.AccessFile;
@@ -22,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -118,6 +121,14 @@ class LoginTest {
     private Path loginFile() throws IOException {
         assertThat(loginFiles()).hasSize(1);
         return loginFiles().get(0);
+    }
+
+    private Terminal terminal() {
+        return new Terminal(
+                InputStream.nullInputStream(),
+                OutputStream.nullOutputStream(),
+                OutputStream.nullOutputStream(),
+                Map.of("HOME", folder.toString()));
     }
 
     private String head() {
@@ -221,11 +232,7 @@ class LoginTest {
     @Test
     void shellsThatFindTheTokenExpiredRenewItOnce() {
         logIn("anna", "netops");
-        Terminal terminal = new Terminal(
-                InputStream.nullInputStream(),
-                OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream(),
-                Map.of("HOME", folder.toString()));
+        Terminal terminal = terminal();
         String first = new SavedLogin(url, terminal, issuer::now).token();
         issuer.advance(TestIssuer.LIFETIME);
         issuer.hang(true);
@@ -295,6 +302,27 @@ class LoginTest {
 
             watch.awaitPrinted("after-rotation");
         }
+    }
+
+    @Test
+    void aTokenFileThatIsEmptiedOrDeletedKeepsItsLastToken() throws IOException {
+        Path file = revtree.file("token", "first");
+        Credentials given = Objects.requireNonNull(GivenToken.of(file.toString(), terminal()));
+        Files.writeString(file, "second");
+        assertThat(given.token()).isEqualTo("second");
+
+        Files.writeString(file, "");
+        assertThat(given.token()).isEqualTo("second");
+        Files.delete(file);
+        assertThat(given.token()).isEqualTo("second");
+    }
+
+    @Test
+    void aHomeThatIsNotAPathHasNoLogins() {
+        revtree.with("HOME", "a\0b");
+
+        revtree.run("ls").fails(3, "needs a login");
+        revtree.run("login").fails(1, "set HOME or XDG_CONFIG_HOME");
     }
 
     @Test
