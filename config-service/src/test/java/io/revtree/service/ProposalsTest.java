@@ -209,18 +209,17 @@ class ProposalsTest {
     }
 
     @Test
-    void eachTouchedProtectionCountsItsOwnApprovals() {
+    void anApproverCoversAllProtectedPathsAndTheStrictestProtectionSetsTheNumber() {
         network.protections.add(new Protection("main", List.of(FREE), 2));
         network.protections.add(new Protection("main", List.of(THIRD), 5));
         network.grants.put("second", List.of(Grant.reading("/**"), approving(FREE)));
-        network.grants.put("also", network.grants.get("second"));
+        network.grants.put("both", List.of(Grant.reading("/**"), approving(FREE), approving(PROTECTED)));
         long id = network.propose(PROTECTED, FREE);
 
         assertNeeds(2, id);
-        network.approve("second", id);
-        network.approve("second", id);
-        assertNeeds(1, id);
-        network.approve("also", id);
+        assertRefused(Reason.FORBIDDEN, "lacks the right", () -> network.approve("second", id));
+        network.approve("both", id);
+        network.approve("both", id);
         assertNeeds(1, id);
         assertThat(network.approve("bob", id).approvalsMissing()).isZero();
     }

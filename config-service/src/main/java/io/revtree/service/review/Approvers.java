@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which approvals of one change count. Each protection that the change touches counts its own. Immutable. */
+/** The rules by which approvals of one change count. The strictest protection that the change touches sets their number. Immutable. */
 final class Approvers {
 
     private final Permit caller;
@@ -76,7 +76,7 @@ final class Approvers {
         }
         boolean mayApprove = touched.isEmpty()
                 ? approver.approvable() != Region.NONE && covers(approver, Region.ALL)
-                : touched.stream().anyMatch(each -> covers(approver, each.region()));
+                : touched.stream().allMatch(each -> covers(approver, each.region()));
         return mayApprove ? null : name + " lacks the right to approve the changed paths";
     }
 
@@ -101,18 +101,11 @@ final class Approvers {
                 .toList();
     }
 
-    /** Returns the most approvals that one protection lacks. */
+    /** Returns the number of approvals that the change lacks. */
     int missing() {
-        List<Permit> approvers =
-                counting().stream().map(this::permitOf).filter(Objects::nonNull).toList();
-        int missing = 0;
-        for (Permit.Protected each : touched) {
-            long given = approvers.stream()
-                    .filter(approver -> covers(approver, each.region()))
-                    .count();
-            missing = Math.max(missing, each.approvals() - (int) given);
-        }
-        return missing;
+        int needed =
+                touched.stream().mapToInt(Permit.Protected::approvals).max().orElse(0);
+        return Math.max(0, needed - counting().size());
     }
 
     private @Nullable Permit permitOf(Approval approval) {
