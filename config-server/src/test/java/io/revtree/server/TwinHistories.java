@@ -94,6 +94,9 @@ final class TwinHistories {
         branch("team/y");
         commit("team/y", Reach.WRITABLE, 2, CommitOptions.standard());
         commits("main", 1);
+        // Nothing but the right to write hidden nodes keeps a caller from merging this one.
+        branch("team/z");
+        commit("team/z", Reach.HIDDEN, 1, CommitOptions.standard());
     }
 
     /** Opens proposals on the running servers, and approves some. */
