@@ -117,6 +117,22 @@ class RightsTest {
     }
 
     @Test
+    void aProposalDoesNotShowTheHiddenNodeThatHasAConflictingList() {
+        root.branch("side", "main").setField("/notes/0", "text", "theirs");
+        root.setField("/notes/0", "text", "ours");
+        Proposals proposals = team(root, Grant.writing("/notes/*")).proposals();
+        long id = proposals.propose("side", null, "reword", null).id();
+
+        assertThat(proposals.review(id, 100).change().conflicts().toString())
+                .contains("notes")
+                .doesNotContain("north");
+        assertThatThrownBy(() -> proposals.land(id, null, 100))
+                .isInstanceOfSatisfying(
+                        MergeConflictException.class,
+                        e -> assertThat(e.conflicts().toString()).doesNotContain("north"));
+    }
+
+    @Test
     void aHiddenConflictRefusesWithoutItsPlaceWhateverSideIsChosen() {
         setVlans(root.branch("side", "main"), 7, OWN, OTHER);
         setVlans(root, 8, OTHER);

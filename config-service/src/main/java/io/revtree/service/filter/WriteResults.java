@@ -81,8 +81,16 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
                 filter.changes(state, whole.changes()), conflicts, shown, shown.size(), whole.changeId());
     }
 
-    private List<Conflict> conflicts(List<Conflict> all) {
-        refuseHidden(all);
+    /**
+     * Returns conflicts as the caller gets them.
+     *
+     * @throws RequestException if one is hidden
+     */
+    public List<Conflict> conflicts(List<Conflict> all) {
+        if (!all.stream().allMatch(this::isShown)) {
+            throw new RequestException(
+                    RequestException.Reason.HIDDEN_CONFLICT, "the change conflicts with another in " + HIDDEN + REMEDY);
+        }
         return all.stream()
                 .map(each -> filter.mayRead(state, each.path()) ? each : withoutOwner(each))
                 .toList();
@@ -93,14 +101,6 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
         Message side = conflict.ours() == null ? conflict.theirs() : conflict.ours();
         Message empty = side == null ? null : side.getDefaultInstanceForType();
         return new Conflict(conflict.path(), conflict.field(), empty, empty, empty, conflict.values());
-    }
-
-    /** Refuses a commit with a conflict that the caller may not see. */
-    public void refuseHidden(List<Conflict> conflicts) {
-        if (!conflicts.stream().allMatch(this::isShown)) {
-            throw new RequestException(
-                    RequestException.Reason.HIDDEN_CONFLICT, "the change conflicts with another in " + HIDDEN + REMEDY);
-        }
     }
 
     /** Returns whether the caller may see and decide a conflict. */

@@ -101,8 +101,7 @@ final class TrialMerge {
         try {
             preview = results.of(() -> target(seen::set).previewMerge(head.toString()));
             if (!preview.conflicts().isEmpty()) {
-                results.refuseHidden(preview.conflicts());
-                return new MergeConflictException(preview.conflicts());
+                return new MergeConflictException(results.conflicts(preview.conflicts()));
             }
         } catch (ConfigException e) {
             if (!OF_PROPOSAL.contains(RequestException.kindOf(e))) {
@@ -214,7 +213,8 @@ final class TrialMerge {
     private ConfigPreview shown() {
         return results.preview(new ConfigPreview(
                 preview.changes(),
-                preview.conflicts().stream().filter(results::isShown).toList(),
+                results.conflicts(
+                        preview.conflicts().stream().filter(results::isShown).toList()),
                 preview.violations(),
                 preview.violationCount(),
                 preview.changeId()));
