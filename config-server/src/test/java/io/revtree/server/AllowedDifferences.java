@@ -51,6 +51,14 @@ final class AllowedDifferences {
                 .matcher(text)
                 .replaceAll(found ->
                         Stream.of(found.group().split(", ", -1)).sorted().collect(Collectors.joining(", ")));
+        if (text.contains("not make the expected change")) {
+            // The exception: rules. This refusal counts the violations of the change, and over gRPC lists none.
+            text = text.replaceAll(",\"violation_count\":\"\\d+\"", "");
+        }
+        if (text.contains("\"has_hidden\":true")) {
+            // The exception: the approvals that a partly readable proposal lacks.
+            text = text.replaceAll(",\"approvals_missing\":\\d+", "");
+        }
         // Sealing is random.
         return request.names("seal") ? text.replaceAll("(\"sealed\": ?\")[^\"]*", "$1") : text;
     }

@@ -1,24 +1,28 @@
 package io.revtree.service.filter;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.Region.Extent;
+import io.revtree.Schema;
 import io.revtree.schema.ChildField;
 import io.revtree.service.Place;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.SchemaPlace;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * The checks of the places that a write names, in its paths and in its messages. They come before the tree is read, since an edit
  * of a hidden node would tell by its result whether that exists, or whether a guess of its value is right. Thread-safe.
  *
  * @param state the filtered state whose schema spells the paths
+ * @param schemas returns the schema of a root type, which can have newer names than the one that the state has stored
  */
-public record NamedPlaces(ReadFilter filter, ConfigSnapshot state) {
+public record NamedPlaces(ReadFilter filter, ConfigSnapshot state, Function<Descriptor, Schema> schemas) {
 
     /** Refuses a write that names a place which the caller may not read. */
     public void check(Write write) {
@@ -65,10 +69,11 @@ public record NamedPlaces(ReadFilter filter, ConfigSnapshot state) {
 
     private void checkNewChild(Edit.Add add) {
         ConfigPath container = state.canonicalPath(add.path());
+        Descriptor root = state.get("/").getDescriptorForType();
         if (filter.extent(state, add.path()) != Extent.ALL
-                && Place.of(state.get("/").getDescriptorForType(), container).isContainer()) {
+                && Place.of(root, container).isContainer()) {
             ChildField field = Objects.requireNonNull(
-                    SchemaPlace.of(state.schema(), container).field());
+                    SchemaPlace.of(schemas.apply(root), container).field());
             String key = field.key().format(SchemaPlace.keyOf(field, add.value(), 0, add.path()));
             filter.requireFields(state, container.with(key).toString());
         }

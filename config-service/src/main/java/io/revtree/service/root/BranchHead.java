@@ -164,7 +164,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
         if (isProposing(options)) {
             return propose(options, (head, own) -> head.write(write, own));
         }
-        NamedPlaces named = new NamedPlaces(filter, snapshot);
+        NamedPlaces named = new NamedPlaces(filter, snapshot, this::schemaOf);
         named.check(write);
         ConfigBranch target = target(rights, named.mayUseKey(write), options);
         return results.of(() -> write(target, write, options));

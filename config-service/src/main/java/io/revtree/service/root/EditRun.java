@@ -143,8 +143,9 @@ final class EditRun implements Consumer<ConfigTransaction> {
         if (children.isEmpty()) {
             return byKey;
         }
-        ChildField field =
-                Objects.requireNonNull(SchemaPlace.of(head.schema(), container).field());
+        ChildField field = Objects.requireNonNull(
+                SchemaPlace.of(schemaOf.apply(head.get("/").getDescriptorForType()), container)
+                        .field());
         for (Message child : children) {
             String key = field.key().format(SchemaPlace.keyOf(field, child, byKey.size(), container.toString()));
             if (byKey.putIfAbsent(key, child) != null) {
