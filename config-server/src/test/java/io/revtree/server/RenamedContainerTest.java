@@ -40,6 +40,8 @@ class RenamedContainerTest {
                     RequestLine.of("POST /v1/tree/sites/b/switches branch=old body={\"id\":\"new\"}"));
 
             assertThat(answer.status()).as(answer.text()).isEqualTo("201");
+            assertThat(twin.send(RandomRules.CALLER, RequestLine.of("GET /v1/schema path=/sites/b/switches at=old")))
+                    .matches(TwinClient.Answer::isSuccess);
             String replacement =
                     "{\"edits\":[{\"op\":\"replace\",\"path\":\"/sites/b/switches\",\"value\":[{\"id\":\"s1\"}]}]}";
             twin.root().branch("older", "old~1");

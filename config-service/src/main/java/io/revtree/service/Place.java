@@ -3,6 +3,7 @@ package io.revtree.service;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
+import java.util.List;
 
 /**
  * A path according to a schema.
@@ -12,6 +13,21 @@ import io.revtree.ConfigPath;
  * @param isContainer whether the path names a container
  */
 public record Place(ConfigPath path, Descriptor type, boolean isContainer) {
+
+    /** Returns whether the root type of another version of the schema has this place under the same names. */
+    public boolean isIn(Descriptor root) {
+        Descriptor owner = root;
+        List<String> segments = path.segments();
+        for (int i = 0; i < segments.size(); i++) {
+            FieldDescriptor field = owner.findFieldByName(segments.get(i));
+            if (field == null || field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+                return false;
+            }
+            owner = field.getMessageType();
+            i += field.isRepeated() ? 1 : 0;
+        }
+        return true;
+    }
 
     /** Returns the place of a canonical path below a root of the given type. */
     public static Place of(Descriptor root, ConfigPath path) {

@@ -376,6 +376,20 @@ class ProposalsTest {
     }
 
     @Test
+    void anotherBranchOfTheSameNameDoesNotTakeOverAProposal() {
+        network.grants.put("none", List.of(Grant.writing(THIRD)));
+        long id = network.propose(FREE);
+        root.deleteBranch("work");
+        network.commit("work", "none", 9, THIRD);
+
+        assertThat(network.as("none").list(true)).isEmpty();
+        assertRefused(
+                Reason.PROPOSAL_CONFLICT,
+                "lacks the proposed commit",
+                () -> network.as("anna").land(id, null, 0));
+    }
+
+    @Test
     void aCallerSeesOnlyTheReadablePartOfAProposal() {
         network.grants.put("part", List.of(Grant.reading(FREE)));
         network.grants.put("none", List.of(Grant.reading(THIRD)));

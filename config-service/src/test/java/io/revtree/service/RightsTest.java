@@ -13,6 +13,7 @@ import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.examples.access.Port;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.service.access.Access;
@@ -189,6 +190,19 @@ class RightsTest {
                         network.device("olt-1").getVlan(),
                         network.device("olt-2").getVlan()))
                 .containsExactly(7, 8);
+    }
+
+    @Test
+    void theFirstChildrenBelowAHiddenNodeComeByAReplacement() {
+        TreeService ports = team(root, Grant.writing(OWN + "/ports/**"));
+        Port port = Port.newBuilder().setPortNo(1).build();
+
+        ports.head(null).write(Write.Edits.of(new Edit.PutChildren(OWN + "/ports", List.of())), COMMIT);
+        assertThat(ports.at(null).exists(OWN)).isFalse();
+        ports.head(null).write(Write.Edits.of(new Edit.PutChildren(OWN + "/ports", List.of(port))), COMMIT);
+
+        assertThat(root.list(OWN + "/ports")).containsExactly(port);
+        assertThat(network.device("olt-1").getVlan()).isEqualTo(1);
     }
 
     @Test

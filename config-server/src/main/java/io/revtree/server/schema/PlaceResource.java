@@ -11,6 +11,7 @@ import io.revtree.options.Access;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.Reply;
 import io.revtree.service.ChildSummary;
+import io.revtree.service.Place;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.NodeValues;
 import io.revtree.value.NestedValue;
@@ -35,13 +36,18 @@ final class PlaceResource {
         String given = call.parameters().text("path");
         String within = call.parameters().text("field");
         call.parameters().refuseOthers();
-        ConfigPath path = state.place(given == null ? "/" : given).path();
+        Place asked = state.place(given == null ? "/" : given);
+        ConfigPath path = asked.path();
+        // A program with a schema of its own spells all paths by that, also in commits from before a field or its name.
+        Schema schema = asked.isIn(state.schema().root())
+                ? state.schema()
+                : call.tree().schemaOf(state.place("/").type());
         List<ChildSummary> children = state.children(path.toString());
-        FieldAnnotations annotations = new FieldAnnotations(state.schema());
-        Declaration declared = Declaration.of(state.schema().root(), annotations, path);
+        FieldAnnotations annotations = new FieldAnnotations(schema);
+        Declaration declared = Declaration.of(schema.root(), annotations, path);
         NestedValue place = within == null ? null : valueAt(state, path, NodeValues.path(within));
         FieldDescriptor inner = place == null ? null : place.field();
-        Schema schema = state.schema();
+
         boolean hasReferences = !state.schema().references().isEmpty();
         Map<String, String> containers = hasReferences ? state.referredContainers(path.toString()) : Map.of();
         return Reply.json(out -> {

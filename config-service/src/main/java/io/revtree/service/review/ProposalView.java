@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,11 @@ record ProposalView(
             return commitId(entry.getHead());
         }
         Commit head = root.findBranch(entry.getBranch());
-        return head == null ? null : head.id();
+        // Another branch of the same name must not get the title, which may tell of hidden nodes.
+        CommitId proposed = Objects.requireNonNull(commitId(entry.getHead()));
+        return head != null && (head.id().equals(proposed) || proposed.equals(mergeBase(root, proposed, head)))
+                ? head.id()
+                : null;
     }
 
     /** The recorded base saves a walk through history while the branch stays where it was. */

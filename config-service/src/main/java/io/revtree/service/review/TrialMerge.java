@@ -86,7 +86,8 @@ final class TrialMerge {
             this.base = null;
             obstacle = ProposalView.conflict("branch '"
                     + (head == null ? entry.getBranch() : entry.getInto())
-                    + "' does not exist any more; bring it back, or reject the proposal");
+                    + "' does not exist any more" + (head == null ? ", or lacks the proposed commit" : "")
+                    + "; bring it back, or reject the proposal");
         } else {
             this.base = ProposalView.mergeBase(root, head, target);
             authors = root.proposalRecords().authors(head, target.id());

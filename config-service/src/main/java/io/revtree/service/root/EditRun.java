@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The conditions and edits of one request, made in a transaction. Each try of the commit runs them again. */
@@ -31,8 +30,8 @@ final class EditRun implements Consumer<ConfigTransaction> {
     private final Function<Descriptor, Schema> schemaOf;
     private final JsonCodec codec;
 
-    /** Tests whether a container can have children that the transaction does not list. */
-    private final Predicate<String> isPartlyHidden;
+    /** The nodes that the transaction lists. A put keeps what is hidden of a child; an add would find it there. */
+    private final Region visible;
 
     private final PositionGuard positions = new PositionGuard();
 
@@ -48,7 +47,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
             Function<Descriptor, Schema> schemaOf,
             JsonCodec codec,
             Region visible) {
-        this.isPartlyHidden = path -> visible.extent(head, path) != Region.Extent.ALL;
+        this.visible = visible;
         this.schemaOf = schemaOf;
         this.request = request;
         this.head = head;
@@ -117,7 +116,9 @@ final class EditRun implements Consumer<ConfigTransaction> {
     /** Replaces the children one by one, so that one which stays is replaced as a put does it, and not added anew. */
     private void putChildren(String path, List<Message> children, ConfigTransaction transaction) {
         List<String> present;
-        try (Stream<String> found = transaction.keys(path)) {
+        // The node above is hidden while it has no visible child.
+        boolean isListed = visible == Region.ALL || transaction.exists(path);
+        try (Stream<String> found = isListed ? transaction.keys(path) : Stream.empty()) {
             present = found.toList();
         }
         ConfigPath container = head.canonicalPath(path);
@@ -130,7 +131,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         }
         Set<String> existing = Set.copyOf(present);
         wanted.forEach((key, child) -> {
-            if (existing.contains(key) || isPartlyHidden.test(path)) {
+            if (existing.contains(key) || visible.extent(head, path) != Region.Extent.ALL) {
                 transaction.put(container.with(key).toString(), child);
             } else {
                 transaction.add(path, child);

@@ -202,7 +202,7 @@ class SnapshotState implements TreeState {
     @Override
     public Map<String, String> referredContainers(String path) {
         Place place = place(path);
-        if (!reading(path).schema().hasRules()) {
+        if (!reading(path).schema().hasRules() || !place.isIn(schema().root())) {
             return Map.of();
         }
         if (!place.isContainer()) {
