@@ -80,7 +80,15 @@ public final class AccessFile implements Supplier<AccessPolicy> {
      * @throws BrokenAccessFileException if it cannot be read, or has mistakes
      */
     public static AccessFile open(Path file, ConfigRoot root) throws BrokenAccessFileException {
-        return new AccessFile(file, root, System::nanoTime, () -> LockSupport.parkNanos(QUIET_NANOS));
+        return new AccessFile(file, root, System::nanoTime, AccessFile::awaitQuiet);
+    }
+
+    /** Waits for the whole quiet time. One park can end at once, as in a thread of a pool that was woken twice. */
+    static void awaitQuiet() {
+        long end = System.nanoTime() + QUIET_NANOS;
+        for (long left = QUIET_NANOS; left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
     }
 
     /**

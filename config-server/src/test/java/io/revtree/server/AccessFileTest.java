@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,16 @@ class AccessFileTest {
 
     private static void assertReads(AccessFile access, String pattern) {
         assertThat(access.get().grants(ANNA)).containsExactly(Grant.reading(pattern));
+    }
+
+    @Test
+    void aThreadThatAQueueHasWokenStillWaitsForTheEndOfAWrite() {
+        long start = System.nanoTime();
+        LockSupport.unpark(Thread.currentThread());
+
+        AccessFile.awaitQuiet();
+
+        assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(50));
     }
 
     private long errors() {
