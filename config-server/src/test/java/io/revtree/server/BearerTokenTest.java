@@ -35,8 +35,10 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,6 +198,22 @@ class BearerTokenTest {
             issuer.advance(TestIssuer.LIFETIME.plusSeconds(30));
 
             assertThatThrownBy(() -> events.forEachRemaining(event -> {})).hasMessageContaining("watch again");
+        }
+    }
+
+    @Test
+    void aTokenWithHundredsOfGroupsFitsTheHeadersOfBothProtocols() {
+        String token = issuer.token(
+                "anna",
+                IntStream.range(0, 300)
+                        .mapToObj(i -> i == 0 ? "netops" : new UUID(0, i).toString())
+                        .toArray(String[]::new));
+        assertThat(token.length()).isGreaterThan(15_000);
+
+        assertAccepted(token);
+        try (GrpcClient client = GrpcClient.of(sso.network.server.uri())) {
+            client.with("authorization", "Bearer " + token)
+                    .call("Get", GetRequest.newBuilder().setPath("/").build(), Node.getDefaultInstance());
         }
     }
 

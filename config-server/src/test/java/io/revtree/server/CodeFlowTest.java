@@ -212,6 +212,21 @@ class CodeFlowTest {
     }
 
     @Test
+    void aRefreshWithoutAnIdTokenLeavesTheSessionToItsToken() {
+        String session = logIn();
+        issuer.editAnswers(TestIssuer.TOKEN, answer -> answer.remove("id_token"));
+        issuer.advance(TestIssuer.LIFETIME.dividedBy(2));
+        assertThat(status(session)).isEqualTo(200);
+        issuer.advance(Duration.ofSeconds(10));
+
+        while (issuer.requests(TestIssuer.TOKEN) < 3) { // a further refresh begins only after the end of the first
+            assertThat(status(session)).isEqualTo(200);
+        }
+        issuer.advance(EXPIRY);
+        assertThat(status(session)).isEqualTo(401);
+    }
+
+    @Test
     void aRefreshCannotChangeTheUserOrOutliveTheIssuer() {
         String session = logIn();
         issuer.editIdTokens(claims -> claims.put("sub", "ben"));

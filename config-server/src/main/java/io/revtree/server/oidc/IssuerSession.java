@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,13 @@ final class IssuerSession implements Sessions.Session {
                 "redirect_uri", redirectUri,
                 "code_verifier", flow.verifier());
         IssuerSession session = new IssuerSession(issuer, client);
-        SignedToken id = issuer.grants().start(() -> session.idToken(form)).await();
+        SignedToken id = issuer.grants()
+                .start(() -> session.idToken(form))
+                .await()
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Reason.UNAUTHENTICATED,
+                        "the issuer " + issuer.settings().name()
+                                + " gives no ID token; allow its client the scope openid"));
         Token first = issuer.verify(id, client);
         if (!flow.nonce().equals(id.claims().getClaim("nonce"))) {
             throw SignedToken.refusal("belongs to another login; log in again");
@@ -106,9 +113,11 @@ final class IssuerSession implements Sessions.Session {
 
     private Token refresh(Identity before, String grant) {
         try {
-            Token next = issuer.verify(
-                    idToken(Map.of("grant_type", "refresh_token", "client_id", client, "refresh_token", grant)),
-                    client);
+            // An issuer may leave the ID token out here. That is not a refusal, so the last one holds until it expires.
+            SignedToken id = idToken(Map.of("grant_type", "refresh_token", "client_id", client, "refresh_token", grant))
+                    .orElseThrow(
+                            () -> new IssuerFault("a refresh brings no ID token, so a session ends with its first"));
+            Token next = issuer.verify(id, client);
             if (!Objects.equals(
                     next.identity().claims().get("sub"), before.claims().get("sub"))) {
                 throw SignedToken.refusal("belongs to another user");
@@ -128,23 +137,21 @@ final class IssuerSession implements Sessions.Session {
     }
 
     /** Asks the issuer for an ID token, and keeps the refresh token that comes with it. */
-    private SignedToken idToken(Map<String, String> form) {
+    private Optional<SignedToken> idToken(Map<String, String> form) {
         Map<String, Object> answer = issuer.grant(form);
-        if (!(answer.get("id_token") instanceof String text)) {
-            throw new Refusal(
-                    Refusal.Reason.UNAUTHENTICATED,
-                    "the issuer " + issuer.settings().name() + " gives no ID token; allow its client the scope openid");
-        }
-        SignedToken id = SignedToken.parse(text);
-        if (!client.equals(id.claims().getClaims().getOrDefault("azp", client))) {
-            throw SignedToken.refusal("was issued to another client than " + client);
-        }
         if (answer.get("refresh_token") instanceof String next) {
             synchronized (this) {
                 refreshToken = next;
             }
         }
-        return id;
+        if (!(answer.get("id_token") instanceof String text)) {
+            return Optional.empty();
+        }
+        SignedToken id = SignedToken.parse(text);
+        if (!client.equals(id.claims().getClaims().getOrDefault("azp", client))) {
+            throw SignedToken.refusal("was issued to another client than " + client);
+        }
+        return Optional.of(id);
     }
 
     private synchronized void keep(Token next) {
