@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.revtree.server.login.AuditLog;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
@@ -72,6 +73,9 @@ class AuditLogTest {
 
     /** Returns the lines of one event, without their times. */
     private List<JsonObject> lines(String event) {
+        assertThat(AuditLog.EVENTS)
+                .as("the events that the metric counts from zero")
+                .contains(event);
         return log.toString(UTF_8)
                 .lines()
                 .filter(line -> line.contains(LOGGER))
@@ -192,6 +196,8 @@ class AuditLogTest {
             tokens.remove("ada");
             assertThat(tokens.add("ada", Role.ADMIN)).isNotEmpty();
             assertThat(landing.getAsInt()).isEqualTo(200);
+            assertThat(columns("landing", "caller", "proposal", "change", "approvers"))
+                    .containsExactly("anna 1 " + change + " ada");
         }
     }
 
