@@ -75,7 +75,7 @@ class ProposalRecordsTest {
             records.approve(entry, approval(i, "first"));
         }
         Approval large = approval(1, "second").toBuilder()
-                .setLogin(Login.newBuilder().addGroups("g".repeat(20_000)))
+                .setLogin(Login.newBuilder().addGroups("g".repeat(40_000)))
                 .build();
 
         assertThatThrownBy(() -> records.approve(entry, approval(32, "first"))).hasMessageContaining("32 approvals");

@@ -2,7 +2,11 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigRoot;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.service.root.RootService;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +99,20 @@ class ProposingTest {
         Result takenBack = anna.runWith("rollback\n", "land", "1");
         assertThat(takenBack.code()).as(takenBack.err()).isEqualTo(1);
         assertThat(takenBack.err()).contains("was taken back");
+        assertThat(anna.run("get", OLT).out()).contains("\"vlan\": 5");
+    }
+
+    @Test
+    void aRepeatedLandKeepsTheDeadlineThatTheFirstHasLeft() {
+        anna.run("set", OLT, "vlan=7", "--propose", "--confirm-within", "1h");
+        try (KvStore store = KvStores.open("rocksdb:" + anna.store());
+                ConfigRoot root = ConfigRoot.load(store)) {
+            new RootService(root, false).proposals().land(1, null, 0);
+        }
+
+        Result takenBack = anna.onTerminal().runWith("rollback\n", "land", "1");
+
+        assertThat(takenBack.code()).as(takenBack.err()).isEqualTo(1);
         assertThat(anna.run("get", OLT).out()).contains("\"vlan\": 5");
     }
 

@@ -109,6 +109,7 @@ record Landings(Repository repository, Entries entries) {
                 .clearReason()
                 .setEndedBy(landing.getLander())
                 .setCommit(landing.getCommit())
+                .setChange(landing.getChange())
                 .setHead(landing.getHead())
                 .setBase(landing.getBase());
         landed.getApprovalsBuilderList()

@@ -34,12 +34,16 @@ import org.slf4j.LoggerFactory;
 public final class ProposalRecords {
 
     /** The beginning of the names of the branches that are made for proposals. Their numbers follow. */
-    public static final String BRANCHES = "proposals/";
+    private static final String BRANCHES = "proposals/";
+
+    /** The most approvals that a proposal holds. */
+    public static final int APPROVALS_MAX = 32;
 
     private static final int OPEN_MAX = 1_000;
     private static final int OPEN_EACH_MAX = 100;
-    private static final int APPROVALS_MAX = 32;
-    private static final int LOGIN_BYTES_MAX = 16 * 1024;
+
+    /** Room for the largest token that a server takes. A login has its groups twice: as groups, and as a claim. */
+    private static final int LOGIN_BYTES_MAX = 32 * 1024;
 
     /** The age at which the process of a draft counts as dead. */
     private static final long DRAFT_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
@@ -175,7 +179,7 @@ public final class ProposalRecords {
         Approval approval = given.toBuilder().setTime(repository.now()).build();
         return settled(changeIn(Entry.State.OPEN, entry, old -> {
             List<Approval> all = new ArrayList<>(old.getApprovalsList());
-            all.removeIf(each -> each.getApprover().equals(approval.getApprover()));
+            all.removeIf(each -> haveOneApprover(each, approval));
             if (all.size() >= APPROVALS_MAX) {
                 all.remove(all.stream()
                         .filter(each -> !each.getChange().equals(approval.getChange()))
@@ -185,6 +189,12 @@ public final class ProposalRecords {
             }
             return old.clearApprovals().addAllApprovals(all).addApprovals(approval);
         }));
+    }
+
+    private static boolean haveOneApprover(Approval one, Approval other) {
+        String subject = one.getLogin().getSubject();
+        return one.getApprover().equals(other.getApprover())
+                || (!subject.isEmpty() && subject.equals(other.getLogin().getSubject()));
     }
 
     /**
@@ -200,7 +210,7 @@ public final class ProposalRecords {
     /**
      * Records the commit of a landing before it is sent.
      *
-     * @param facts the merged commit, its base and the approvers
+     * @param facts the merged commit, its base, the change and the approvers
      * @return false if the proposal has ended, so that the commit must not be sent
      */
     public boolean announce(Entry entry, Commit commit, Landing facts) {

@@ -201,7 +201,8 @@ class AccessFileSyntaxTest {
             protect: [{branch: "main, test", paths: /**}]                    | is not the name of one branch
             protect: [{branch: main, paths: []}]                             | paths is empty
             protect: [{branch: main, paths: /adapters}]                      | is a container
-            protect: [{branch: main, paths: /**, approvals: 0}]              | from 1 to 99, not 0
+            protect: [{branch: main, paths: /**, approvals: 0}]              | from 1 to 32, not 0
+            protect: [{branch: main, paths: /**, approvals: 33}]             | from 1 to 32, not 33
             `  x: {url: "https://x.example"}`                                | the issuer x lacks audience
             `  x: {url: "http://x.example", audience: a}`                    | the issuer x: url must begin with https://
             `  x: {url: "https://x example", audience: a}`                   | this is not a URL

@@ -47,7 +47,8 @@ public interface Proposals {
     Proposal reject(long id, @Nullable String reason);
 
     /**
-     * Makes the merge commit of a proposal, once. Landing again answers UNCHANGED. The outcome has the proposal.
+     * Makes the merge commit of a proposal, once. Landing again answers UNCHANGED, with the deadline of a commit that still waits.
+     * The outcome has the proposal.
      *
      * @param expect the id of the only change that may land; null for any that has its approvals
      */

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -222,6 +223,67 @@ class ProposalsTest {
         network.approve("both", id);
         assertNeeds(1, id);
         assertThat(network.approve("bob", id).approvalsMissing()).isZero();
+    }
+
+    private Proposals user(String name, String subject, List<String> groups) {
+        network.grants.put(name, network.grants.get("bob"));
+        Map<String, List<String>> claims =
+                Map.of("iss", List.of("https://login.example"), "sub", List.of(subject), "groups", groups);
+        return network.service(root, new Identity(name, Identity.Ceiling.WRITE, "corp", Set.copyOf(groups), claims))
+                .proposals();
+    }
+
+    @Test
+    void aUserWhoIsRenamedAtTheIssuerStaysOnePerson() {
+        network.protections.add(new Protection("main", List.of(PROTECTED), 2));
+        network.commit("work", "corp:dora", 100, PROTECTED);
+        long id = user("corp:dora", "17", List.of())
+                .propose("work", null, "raise", null)
+                .id();
+        ChangeId change = network.change(id);
+
+        assertRefused(
+                Reason.FORBIDDEN,
+                "has proposed",
+                () -> user("corp:dorothy", "17", List.of()).approve(id, change, 0));
+        user("corp:ed", "18", List.of()).approve(id, change, 0);
+        assertThat(user("corp:edward", "18", List.of()).approve(id, change, 0).approvals())
+                .extracting(Review.Approval::approver)
+                .containsExactly("corp:edward");
+        assertNeeds(1, id);
+    }
+
+    @Test
+    void aUserWithAsManyGroupsAsATokenHoldsApproves() {
+        long id = network.propose(PROTECTED);
+        List<String> groups =
+                IntStream.range(0, 300).mapToObj(i -> new UUID(0, i).toString()).toList();
+
+        assertThat(user("corp:dora", "17", groups)
+                        .approve(id, network.change(id), 0)
+                        .approvalsMissing())
+                .isZero();
+    }
+
+    @Test
+    void aProtectionCannotDemandMoreApprovalsThanAProposalHolds() {
+        assertThatThrownBy(() -> new Protection("main", List.of(PROTECTED), 33))
+                .hasMessageContaining("from 1 to 32, not 33");
+    }
+
+    @Test
+    void aRepeatedLandingSucceedsOnlyForTheChangeThatHasLanded() {
+        long id = network.propose(FREE);
+        ChangeId first = network.change(id);
+        network.commit("work", "anna", 7, THIRD);
+        ChangeId amended = network.change(id);
+        network.as("bob").land(id, null, 0);
+
+        assertThat(network.as("anna").land(id, amended, 0).kind()).isEqualTo(Outcome.Kind.UNCHANGED);
+        assertRefused(
+                Reason.PROPOSAL_CONFLICT,
+                "has landed with the change " + amended,
+                () -> network.as("anna").land(id, first, 0));
     }
 
     @Test

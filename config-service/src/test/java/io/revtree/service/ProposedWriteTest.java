@@ -140,7 +140,9 @@ class ProposedWriteTest {
 
         Outcome landed = network.as("anna").land(1, null, 0);
         assertThat(requireNonNull(landed.deadline()).state()).isEqualTo(DeadlineStatus.State.WAITING);
-        assertThat(network.as("anna").land(1, null, 0).kind()).isEqualTo(Outcome.Kind.UNCHANGED);
+        Outcome again = network.as("anna").land(1, null, 0);
+        assertThat(again.kind()).isEqualTo(Outcome.Kind.UNCHANGED);
+        assertThat(again.deadline()).extracting(DeadlineStatus::state).isEqualTo(DeadlineStatus.State.WAITING);
         root.confirmations().rollback(requireNonNull(landed.commit()).id().toString());
 
         assertRefused(

@@ -47,7 +47,10 @@ public final class LandCommand extends ProposalCommand {
             Proposal proposal = review(tree, id, 0).proposal();
             Supplier<Outcome> landing = () -> tree.service().proposals().land(id, expect, 0);
             refusals(tree, out, proposal).run(() -> {
-                if (proposal.deadline() == null || proposal.state() != Proposal.State.OPEN) {
+                // The landing of an ended proposal only reads, and tells whether its commit still waits.
+                if (proposal.deadline() == null
+                        || (proposal.state() != Proposal.State.OPEN
+                                && landing.get().deadline() == null)) {
                     print(landing.get(), out);
                 } else {
                     new ConfirmedCommit(tree.service(), address(), terminal(), this::nextCommand)

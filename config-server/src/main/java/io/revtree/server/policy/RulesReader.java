@@ -217,8 +217,9 @@ public final class RulesReader {
     }
 
     private static int approvals(String text) {
-        if (!APPROVALS.matcher(text).matches()) {
-            throw new IllegalArgumentException("approvals is a number from 1 to 99, not " + text);
+        if (!APPROVALS.matcher(text).matches() || Integer.parseInt(text) > Protection.APPROVALS_MAX) {
+            throw new IllegalArgumentException(
+                    "approvals is a number from 1 to " + Protection.APPROVALS_MAX + ", not " + text);
         }
         return Integer.parseInt(text);
     }

@@ -1,5 +1,6 @@
 package io.revtree.service.access;
 
+import io.revtree.proposal.ProposalRecords;
 import java.util.List;
 
 /**
@@ -11,10 +12,14 @@ import java.util.List;
  */
 public record Protection(String branch, List<String> paths, int approvals) {
 
+    /** The most approvals that a protection can demand, since a proposal holds no more. */
+    public static final int APPROVALS_MAX = ProposalRecords.APPROVALS_MAX;
+
     /** Checks the number, and copies the list. */
     public Protection {
-        if (approvals < 1) {
-            throw new IllegalArgumentException("a protected path needs at least 1 approval, not " + approvals);
+        if (approvals < 1 || approvals > APPROVALS_MAX) {
+            throw new IllegalArgumentException(
+                    "approvals is a number from 1 to " + APPROVALS_MAX + ", not " + approvals);
         }
         paths = List.copyOf(paths);
     }

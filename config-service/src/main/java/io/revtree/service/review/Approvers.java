@@ -57,7 +57,7 @@ final class Approvers {
     @Nullable
     String whyNot(Permit approver) {
         String name = approver.caller().name();
-        if (name.equals(entry.getProposer())) {
+        if (isProposer(approver.caller(), entry)) {
             return name + " has proposed the change, so somebody else must approve it";
         } else if (authors == null) {
             return "commits of the branch were pruned, so their authors are unknown; make the change on a new branch";
@@ -120,11 +120,26 @@ final class Approvers {
                 claims));
     }
 
+    /** Returns whether a caller has made a proposal, perhaps under an earlier name. */
+    static boolean isProposer(Identity caller, Entry entry) {
+        return caller.name().equals(entry.getProposer())
+                || (!entry.getProposerSubject().isEmpty()
+                        && entry.getProposerSubject().equals(subject(caller)));
+    }
+
+    /** Returns the text that identifies the user of an issuer under any name; empty for other callers. */
+    static String subject(Identity caller) {
+        List<String> issuer = caller.claims().getOrDefault("iss", List.of());
+        List<String> user = caller.claims().getOrDefault("sub", List.of());
+        return issuer.isEmpty() || user.isEmpty() ? "" : issuer.get(0) + " " + user.get(0);
+    }
+
     /** Returns the record of a caller's approval. */
     static Approval approval(Identity approver, ChangeId change) {
         Login.Builder login = Login.newBuilder()
                 .setRole(approver.ceiling().name())
                 .setIssuer(Objects.requireNonNullElse(approver.issuer(), ""))
+                .setSubject(subject(approver))
                 .addAllGroups(new TreeSet<>(approver.groups()));
         approver.claims()
                 .forEach((name, values) -> login.putClaims(

@@ -160,8 +160,10 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         if (root.proposalRecords().targetOf(into) != null) {
             throw RequestException.unfit("branch '" + into + "' belongs to a proposal; commit to it without proposing");
         }
-        Entry.Builder entry =
-                Entry.newBuilder().setInto(into).setProposer(permit.caller().name());
+        Entry.Builder entry = Entry.newBuilder()
+                .setInto(into)
+                .setProposer(permit.caller().name())
+                .setProposerSubject(Approvers.subject(permit.caller()));
         return deadline == null
                 ? entry
                 : entry.setWithin(TimeUnit.MICROSECONDS.convert(deadline.within()))

@@ -111,7 +111,7 @@ record ProposalView(
     }
 
     private boolean isOwn() {
-        return entry.getProposer().equals(permit.caller().name());
+        return Approvers.isProposer(permit.caller(), entry);
     }
 
     /** Returns whether the proposal exists for the caller. */

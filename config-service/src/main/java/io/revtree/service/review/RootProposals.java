@@ -131,7 +131,7 @@ public final class RootProposals implements Proposals {
     public Outcome land(long id, @Nullable ChangeId expect, int changesMax) {
         ProposalView view = view(id);
         if (view.entry().getState() != Entry.State.OPEN) {
-            return landAgain(view);
+            return landAgain(view, expect);
         }
         try {
             return land(view, expect, changesMax);
@@ -141,7 +141,7 @@ public final class RootProposals implements Proposals {
             if (now == null || now.getState() == Entry.State.OPEN) {
                 throw e;
             }
-            return landAgain(view.after(now));
+            return landAgain(view.after(now), expect);
         }
     }
 
@@ -153,6 +153,7 @@ public final class RootProposals implements Proposals {
         Landing facts = Landing.newBuilder()
                 .setHead(head.toString())
                 .setBase(ProposalView.text(trial.base()))
+                .setChange(trial.changeId().toString())
                 .addAllApprovers(trial.approverNames())
                 .build();
         PreparedCommit merge = trial.landingTarget()
@@ -170,7 +171,7 @@ public final class RootProposals implements Proposals {
                 "landing",
                 entry,
                 Map.of(
-                        "change", trial.changeId().toString(),
+                        "change", facts.getChange(),
                         "commit", commit.id().toString(),
                         "approvers", String.join(", ", facts.getApproversList())));
         settle(entry);
@@ -203,23 +204,30 @@ public final class RootProposals implements Proposals {
     }
 
     /** Answers the landing of a proposal that has ended. Its approvals are used up, also if its commit was taken back. */
-    private Outcome landAgain(ProposalView view) {
+    private Outcome landAgain(ProposalView view, @Nullable ChangeId expect) {
         Entry entry = view.entry();
         if (entry.getState() == Entry.State.REJECTED) {
             throw ProposalView.ended(entry);
-        } else if (entry.getWithin() != 0 && isTakenBack(entry.getCommit())) {
+        } else if (expect != null && !expect.toString().equals(entry.getChange())) {
+            throw ProposalView.conflict("proposal " + entry.getId() + " has landed with the change " + entry.getChange()
+                    + ", which is not the expected one; look at its commit " + entry.getCommit());
+        }
+        DeadlineStatus status = entry.getWithin() == 0 ? null : deadlineOf(entry.getCommit());
+        DeadlineStatus.State state = status == null ? null : status.state();
+        if (state == DeadlineStatus.State.TAKING_BACK || state == DeadlineStatus.State.TAKEN_BACK) {
             throw ProposalView.conflict("proposal " + entry.getId()
                     + " has landed, and its commit was taken back; propose the change again");
         }
-        return Outcome.UNCHANGED.of(view.proposal());
+        // A caller who has lost the first answer must still learn that the commit needs a confirmation.
+        return Outcome.UNCHANGED.of(view.proposal()).waiting(state == DeadlineStatus.State.WAITING ? status : null);
     }
 
-    private boolean isTakenBack(String commit) {
+    /** Returns the state of a commit's deadline; null if it is hidden from the caller, or not remembered any more. */
+    private @Nullable DeadlineStatus deadlineOf(String commit) {
         try {
-            DeadlineStatus.State state = root.confirmations().status(commit).state();
-            return state == DeadlineStatus.State.TAKING_BACK || state == DeadlineStatus.State.TAKEN_BACK;
-        } catch (DeadlineException | RevisionNotFoundException e) { // its outcome is not remembered any more
-            return false;
+            return root.confirmations(permit.caller().name(), permit.readable()).status(commit);
+        } catch (DeadlineException | RevisionNotFoundException e) {
+            return null;
         }
     }
 
