@@ -76,10 +76,12 @@ final class AllowedDifferences {
                 });
     }
 
-    /** Returns whether an answer to a write is one of the refusals that may depend on hidden nodes. */
+    /** Returns whether an answer to a write, or the dry run in a plan or a review, is one of the refusals that may depend on hidden nodes. */
     static boolean isRefusalByHiddenNodes(RequestLine request, Answer answer, RandomRules rules) {
         Matcher missing = MISSING_NODE.matcher(answer.text());
-        return (request.kind() == RequestLine.Kind.WRITE || request.names("plan"))
+        return (request.kind() == RequestLine.Kind.WRITE
+                        || request.names("plan")
+                        || answer.text().contains("why_not_land"))
                 && (HIDDEN_REFUSAL.matcher(answer.text()).find()
                         || (missing.find() && !rules.mayRead(missing.group(1))));
     }

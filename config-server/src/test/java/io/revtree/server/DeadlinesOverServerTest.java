@@ -114,7 +114,8 @@ class DeadlinesOverServerTest {
     void everyCallThatCommitsTakesADeadline() {
         assertThat(TreeProtos.getDescriptor().findServiceByName("Tree").getMethods())
                 .filteredOn(method -> method.getOutputType().equals(CommitResult.getDescriptor())
-                        && !method.getName().equals("Show"))
+                        // The deadline of a landing is part of its proposal.
+                        && !method.getName().matches("Show|Land.*"))
                 .isNotEmpty()
                 .allSatisfy(method -> assertThat(method.getInputType().getFields())
                         .map(field -> field.getName())
