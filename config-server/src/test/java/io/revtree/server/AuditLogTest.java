@@ -120,7 +120,7 @@ class AuditLogTest {
                         "- 127.0.0.1 401 GET " + HIDDEN,
                         "anna 127.0.0.1 403 POST /revtree.v1.Tree/Get",
                         "- 127.0.0.1 401 POST /revtree.v1.Tree/ListTags");
-        assertThat(log.toString(UTF_8)).doesNotContain(anna.substring(7), "mistyped", "private", "4091");
+        assertThat(log.toString(UTF_8)).doesNotContain(anna.substring(7), "mistyped", "private", "vlan");
     }
 
     @Test

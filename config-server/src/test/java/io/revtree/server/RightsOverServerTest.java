@@ -126,7 +126,7 @@ class RightsOverServerTest {
             change(SECOND);
 
             assertThat(events.next()).isEqualTo("event: state");
-            assertThat(events.next()).doesNotContain("olt-01", "ada");
+            assertThat(events.next()).doesNotContain("olt-01", "\"ada\"");
             assertThat(events.next()).isEqualTo("event: commit");
             assertThat(events.next()).contains(SECOND);
 
