@@ -46,7 +46,7 @@ final class Jackson2Module extends SimpleModule {
         addSerializer(RevisionId.class, ToStringSerializer.instance);
         addSerializer(TransactionId.class, ToStringSerializer.instance);
         setMixInAnnotation(ConfigSnapshot.class, SnapshotAsCommit.class);
-        setMixInAnnotation(Violation.class, WithoutNulls.class);
+        setMixInAnnotation(Violation.class, ViolationMembers.class);
     }
 
     @Override
