@@ -26,7 +26,10 @@ public final class ChangeSearch {
      * @param skipped places that do not count
      */
     public static @Nullable ConfigPath first(Tree from, Tree to, NodeSet in, NodeSet notIn, Set<ConfigPath> skipped) {
-        Scope root = Scope.of(in.root(to), notIn.root(to), skipped);
+        Scope root = notIn == NodeSet.ALL
+                ? null
+                : Scope.of(
+                        in == NodeSet.ALL ? null : in.root(to), notIn == NodeSet.NONE ? null : notIn.root(to), skipped);
         return root == null ? null : first(from, to, root);
     }
 
@@ -39,25 +42,37 @@ public final class ChangeSearch {
         }
     }
 
-    private record Scope(SetState in, SetState notIn, Set<ConfigPath> skipped) implements DiffScope {
+    /**
+     * A place of a search.
+     *
+     * @param in null if every node here is searched
+     * @param notIn null if none is left out
+     */
+    private record Scope(@Nullable SetState in, @Nullable SetState notIn, Set<ConfigPath> skipped)
+            implements DiffScope {
 
-        static @Nullable Scope of(SetState in, SetState notIn, Set<ConfigPath> skipped) {
-            return in.isTouched() && !notIn.isAll() ? new Scope(in, notIn, skipped) : null;
+        static @Nullable Scope of(@Nullable SetState in, @Nullable SetState notIn, Set<ConfigPath> skipped) {
+            return (in == null || in.isTouched()) && (notIn == null || !notIn.isAll())
+                    ? new Scope(in, notIn, skipped)
+                    : null;
         }
 
         @Override
         public @Nullable DiffScope below(ChildField field) {
-            return of(in.below(field), notIn.below(field), skipped);
+            return of(in == null ? null : in.below(field), notIn == null ? null : notIn.below(field), skipped);
         }
 
         @Override
         public @Nullable DiffScope below(String segment) {
-            return of(Objects.requireNonNull(in.below(segment)), Objects.requireNonNull(notIn.below(segment)), skipped);
+            return of(
+                    in == null ? null : Objects.requireNonNull(in.below(segment)),
+                    notIn == null ? null : Objects.requireNonNull(notIn.below(segment)),
+                    skipped);
         }
 
         @Override
         public void accept(NodeChange change) {
-            if (in.isChanged() && !notIn.has() && !skipped.contains(change.path())) {
+            if ((in == null || in.isChanged()) && (notIn == null || !notIn.has()) && !skipped.contains(change.path())) {
                 throw new FoundException(change.path());
             }
         }

@@ -7,7 +7,9 @@ import io.revtree.prolly.ProllyMap;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
@@ -18,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * patterns name their keys, no other child is read. Unlike other containers in a node, this one can be empty. Immutable.
  */
 final class VisibleChildren extends Container {
-
-    /** The most keys that a comparison looks up one by one, instead of passing over the differences of hidden children. */
-    private static final int LOOKED_UP_MAX = 32;
 
     private final Container source;
     private final Container empty;
@@ -76,15 +75,23 @@ final class VisibleChildren extends Container {
         return child == null ? null : new MapEntry<>(key, child);
     }
 
-    /** Returns the children that may differ from those of another state of this container. */
+    /** Returns the children that may differ from those of another state. Named keys are looked up if the differences are more. */
     Iterator<Difference<Node>> differencesTo(VisibleChildren to) {
+        Iterator<Difference<Node>> all = differences(source, to.source);
         NavigableSet<Key> keys = state.onlyKeys();
-        return keys != null && keys.size() <= LOOKED_UP_MAX && !source.isSealedAs(to.source)
-                ? new Present<>(keys.iterator(), key -> difference(key, get(key), to.get(key)))
-                : new Present<>(
-                        differences(source, to.source),
-                        each -> difference(
-                                each.key(), visible(each.key(), each.left()), to.visible(each.key(), each.right())));
+        if (keys != null) {
+            List<Difference<Node>> first = new ArrayList<>();
+            while (first.size() < keys.size() && all.hasNext()) {
+                first.add(all.next());
+            }
+            if (all.hasNext()) {
+                return new Present<>(keys.iterator(), key -> difference(key, get(key), to.get(key)));
+            }
+            all = first.iterator();
+        }
+        return new Present<>(
+                all,
+                each -> difference(each.key(), visible(each.key(), each.left()), to.visible(each.key(), each.right())));
     }
 
     private static @Nullable Difference<Node> difference(Key key, @Nullable Node from, @Nullable Node to) {

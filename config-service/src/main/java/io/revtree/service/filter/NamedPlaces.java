@@ -86,7 +86,7 @@ public record NamedPlaces(ReadFilter filter, ConfigSnapshot state, Function<Desc
     public boolean mayUseKey(Write write) {
         Region plain = filter.permit().revealable();
         if (plain == Region.ALL || plain == Region.NONE || !(write instanceof Write.Edits edits)) {
-            return plain.extent(state, "/") == Extent.ALL;
+            return plain != Region.NONE && plain.extent(state, "/") == Extent.ALL;
         }
         return edits.edits().stream().allMatch(edit -> {
             Extent extent = plain.extent(state, edit.path());
