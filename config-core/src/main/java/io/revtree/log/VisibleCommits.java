@@ -42,11 +42,11 @@ public final class VisibleCommits {
         }
         Commit shown = known.get(commit.id());
         if (shown == null) {
-            shown = compare(repository, commit);
             if (known.size() >= KNOWN_MAX) {
                 known.clear();
             }
-            known.put(commit.id(), shown);
+            // All readers meet a new head at once; one of them compares it.
+            shown = known.computeIfAbsent(commit.id(), id -> compare(repository, commit));
         }
         return shown;
     }
