@@ -23,6 +23,12 @@ class BadClientsTest {
     private static final String DEVICE = "/v1/tree/devices/olt-01";
     private static final int CLIENTS = 220;
 
+    /**
+     * Text just above the limit of a URL with its headers. The server closes the connection as soon as it has refused
+     * them, so a client with much more to send may fail to write.
+     */
+    private static final String TOO_LONG = "x".repeat(33_000);
+
     private final ServedNetwork network = new ServedNetwork();
     private final List<RawConnection> connections = new ArrayList<>();
 
@@ -164,7 +170,7 @@ class BadClientsTest {
 
     @Test
     void aUrlThatIsTooLongIsAProblemLikeOthers() throws IOException {
-        RawConnection client = connect().request("GET /v1/tree/devices/" + "x".repeat(200_000));
+        RawConnection client = connect().request("GET /v1/tree/devices/" + TOO_LONG);
 
         assertThat(client.status()).isEqualTo(414);
         assertThat(client.readTo("\r\n\r\n")).contains("application/problem+json");
@@ -172,7 +178,7 @@ class BadClientsTest {
 
     @Test
     void headersThatAreTooLongAreAProblemLikeOthers() throws IOException {
-        RawConnection client = connect().request("GET " + DEVICE, "X-Long: " + "x".repeat(200_000));
+        RawConnection client = connect().request("GET " + DEVICE, "X-Long: " + TOO_LONG);
 
         assertThat(client.status()).isEqualTo(431);
         assertThat(client.readTo("\r\n\r\n")).contains("application/problem+json");
