@@ -132,6 +132,29 @@ class ConfirmedCommitsTest extends WaitingCommits {
     }
 
     @Test
+    void aRootSeesTheWayBackThatAnotherProcessMadeFirst() {
+        String id = waitingVersion("2");
+        ConfigRoot slower = later(0);
+        bob().rollback(id);
+
+        CommitId wayBack = slower.confirmations().rollback(id).result();
+
+        assertThat(slower.head().commit().id()).isEqualTo(wayBack);
+    }
+
+    @Test
+    void aRootSeesTheMergeThatAnotherProcessConfirmedFirst() {
+        Sample.set(root.branch("next", "main"), "0", "2");
+        String id = root.with(ANNA).merge("next").id().toString();
+        ConfigRoot slower = later(0);
+        bob().confirm(id);
+
+        CommitId merge = slower.confirmations().confirm(id).result();
+
+        assertThat(slower.head().commit().id()).isEqualTo(merge);
+    }
+
+    @Test
     void anOverdueCommitCanBeConfirmedUntilSomebodyTakesItBack() {
         String id = waitingVersion("2");
         ConfigRoot late = later(30);

@@ -142,6 +142,7 @@ final class Requests implements Confirmations {
     public List<DeadlineStatus> settle() {
         List<RuntimeException> faults = new ArrayList<>();
         List<Entry> ended = keeper.settle(round(), entry -> true, faults);
+        ended.forEach(settler::followResult);
         records.releaseTags();
         for (RuntimeException fault : faults) {
             if (Settler.isPassing(fault)) { // the others are in their records
@@ -159,6 +160,7 @@ final class Requests implements Confirmations {
 
     private DeadlineStatus finish(Entry decided) {
         Entry ended = present(decided, settler.carryOut(decided));
+        settler.followResult(ended);
         try {
             records.releaseTags();
         } catch (ConfigException | StoreException e) {

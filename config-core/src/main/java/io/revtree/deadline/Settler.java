@@ -1,6 +1,7 @@
 package io.revtree.deadline;
 
 import io.revtree.CommitId;
+import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.TransactionId;
 import io.revtree.commit.Branch;
@@ -18,6 +19,7 @@ import io.revtree.ledger.Ledgers;
 import io.revtree.ledger.Progress;
 import io.revtree.repository.Repository;
 import io.revtree.status.Deadline;
+import io.revtree.store.StoreException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -171,6 +173,18 @@ final class Settler {
                 throw e;
             }
             return now; // another process was quicker
+        }
+    }
+
+    /** Lets this root's reads show the commit that ended a record, which another process may have made. A failure is only logged. */
+    void followResult(Entry ended) {
+        if (ended.getResult().isEmpty()) {
+            return;
+        }
+        try {
+            branches.open(ended.getBranch()).refresh();
+        } catch (ConfigException | StoreException e) {
+            LOG.debug("The head of branch {} cannot be read after a decision", ended.getBranch(), e);
         }
     }
 

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A commit is named by a revision, usually its id or the first digits of it. Null names the caller's only waiting commit. Each
  * method that takes a name throws {@link DeadlineException} if no such commit has a deadline, or if null names none or several. The
  * outcomes of the last 100 commits are remembered.
+ *
+ * <p>After {@link #confirm} or {@link #rollback} has returned, reads of this root show the outcome, whichever process has committed it.
  */
 public interface Confirmations {
     /**
