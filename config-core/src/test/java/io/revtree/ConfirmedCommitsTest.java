@@ -8,11 +8,13 @@ import io.revtree.status.DeadlineStatus;
 import io.revtree.status.DeadlineStatus.State;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.tck.FaultyStore.Call;
 import io.revtree.store.tck.ForwardingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -152,6 +154,35 @@ class ConfirmedCommitsTest extends WaitingCommits {
         CommitId merge = slower.confirmations().confirm(id).result();
 
         assertThat(slower.head().commit().id()).isEqualTo(merge);
+    }
+
+    @Test
+    void aConfirmationNamesTheMergeThatAnotherProcessHasAddedButNotYetRecorded() {
+        Sample.set(root.branch("next", "main"), "0", "2");
+        String id = root.with(ANNA).merge("next").id().toString();
+        root.close(); // with its keeper
+        ConfigRoot second = later(0);
+        List<DeadlineStatus> answers = new ArrayList<>();
+        // The decision and the merge commit are published before the end of the record.
+        store.before(Call.PUBLISH, 3, () -> {
+            Sample.set(second, "1", "3");
+            answers.add(second.confirmations().confirm(id));
+        });
+
+        answers.add(bob().confirm(id));
+
+        Commit merge = other.at("main~1").commit();
+        assertThat(merge.parents()).hasSize(2);
+        assertThat(answers).extracting(DeadlineStatus::result).containsExactly(merge.id(), merge.id());
+    }
+
+    @Test
+    void aConfirmationDoesNotNameTheMergeOfSomebodyElse() {
+        Sample.set(root.branch("next", "main"), "0", "2");
+        String id = root.with(ANNA).merge("next").id().toString();
+        assertThat(root.merge("next").parents()).hasSize(2);
+
+        assertThat(bob().confirm(id).result()).isNull();
     }
 
     @Test

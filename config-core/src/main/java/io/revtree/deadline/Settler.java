@@ -188,7 +188,10 @@ final class Settler {
         }
     }
 
-    /** Adds the merge commit, unless the branch has the merged commit already. */
+    /**
+     * Adds the merge commit, unless the branch has the merged commit already. Returns the merge commit of this confirmation, whichever
+     * process added it; null if it needed none.
+     */
     private @Nullable CommitObject addMerge(Entry entry) {
         Branch branch = branches.open(entry.getBranch());
         CommitObject merged = repository.commits().read(DeadlineRecords.id(entry.getMerged()));
@@ -204,14 +207,20 @@ final class Settler {
         };
         branch.refresh();
         Draft landed = HookedAttempt.commit(branch, info, merge, null);
-        return landed.next() == landed.base() ? null : landed.next().commit();
+        return repository
+                .commits()
+                .firstParents(landed.next().commit())
+                .takeWhile(commit -> commit.sequence() > entry.getSequence())
+                .filter(commit -> commit.parents().contains(merged.id())
+                        && commit.message().equals(info.message()))
+                .findFirst()
+                .orElse(null);
     }
 
     private @Nullable Entry end(Entry entry, State state, @Nullable CommitObject result) {
         return decide(
                 entry,
-                old -> old.getState() == entry.getState()
-                        || (old.getState() == state && old.getResult().isEmpty()),
+                old -> old.getState() == entry.getState(),
                 next -> result == null
                         ? next.setState(state)
                         : next.setState(state)
