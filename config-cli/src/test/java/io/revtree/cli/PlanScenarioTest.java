@@ -223,7 +223,9 @@ class PlanScenarioTest {
 
         Files.delete(folder.resolve("config/devices/a.yaml"));
         Files.delete(folder.resolve("config/devices/b.yaml"));
-        assertThat(run("plan config --prune").out()).contains("--allow-empty", "- /devices/*\n");
+        assertThat(run("plan config --prune").out())
+                .contains("need --allow-empty:", "- /devices/*\n")
+                .doesNotContain("--prune");
         assertThat(run("apply config --prune").err()).contains("--allow-empty");
         run("ls /devices").prints("a", "b");
         run("apply config --prune --allow-empty").commit();

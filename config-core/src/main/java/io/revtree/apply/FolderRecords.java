@@ -270,7 +270,7 @@ final class FolderRecords {
 
     private static Records.Builder settled(Records records, Set<String> landed, Set<String> dropped) {
         List<Receipt> receipts = new ArrayList<>(records.getReceiptsList());
-        Records.Builder settled = Records.newBuilder();
+        Records.Builder settled = records.toBuilder().clearApplications().clearReceipts();
         for (Application each : records.getApplicationsList()) {
             boolean hasLanded = landed.contains(each.getId());
             if (hasLanded && each.hasReceipt()) {
@@ -299,7 +299,9 @@ final class FolderRecords {
         return id == null ? null : repository.commits().find(id);
     }
 
-    void keepExport(CommitObject commit) {
+    void keepExport(CommitObject commit, Coverage coverage) {
+        Tree unused = side.commit(tree ->
+                with(tree, records(tree).toBuilder().clearExportPatterns().addAllExportPatterns(coverage.encoded())));
         repository.refs().hold(tags + EXPORT, commit);
     }
 

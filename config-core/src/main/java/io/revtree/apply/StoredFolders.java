@@ -6,7 +6,9 @@ import io.revtree.ConfigException;
 import io.revtree.ContentionException;
 import io.revtree.FaultKind;
 import io.revtree.FolderException;
+import io.revtree.apply.FolderProtos.Pattern;
 import io.revtree.apply.FolderProtos.Receipt;
+import io.revtree.apply.FolderProtos.Records;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderStatus;
 import io.revtree.folder.Folders;
@@ -20,6 +22,7 @@ import io.revtree.schema.NodeType;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.StoreException;
 import io.revtree.thread.Retries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -44,7 +47,10 @@ public final class StoredFolders implements Folders {
 
     @Override
     public List<FolderStatus> list() {
-        return names().stream().map(this::status).toList();
+        return names().stream()
+                .map(this::status)
+                .filter(folder -> folder.exported() != null || !folder.bases().isEmpty())
+                .toList();
     }
 
     private FolderStatus status(String name) {
@@ -65,24 +71,29 @@ public final class StoredFolders implements Folders {
         if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
             return List.of();
         }
-        NodeType root =
-                repository.tree(repository.find(commit.toString())).context().rootType();
-        return new FolderRecords(repository, name)
-                .read().getApplicationsList().stream()
-                        .flatMap(each ->
-                                Coverage.of(root, each.getPatternsList()).inPresentNames())
-                        .distinct()
-                        .toList();
+        FolderRecords records = new FolderRecords(repository, name);
+        Records read = records.read();
+        List<Pattern> patterns = new ArrayList<>(records.export() == null ? List.of() : read.getExportPatternsList());
+        read.getApplicationsList().forEach(each -> patterns.addAll(each.getPatternsList()));
+        return Coverage.of(rootType(repository.find(commit.toString())), patterns)
+                .inPresentNames()
+                .distinct()
+                .toList();
+    }
+
+    private NodeType rootType(CommitObject commit) {
+        return repository.tree(commit).context().rootType();
     }
 
     @Override
-    public boolean keepExport(String name, CommitId commit) {
+    public boolean keepExport(String name, CommitId commit, List<String> patterns) {
         Folder.checkName(name);
         repository.checkOpen();
         if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
             return false;
         }
-        new FolderRecords(repository, name).keepExport(repository.find(commit.toString()));
+        CommitObject exported = repository.find(commit.toString());
+        new FolderRecords(repository, name).keepExport(exported, new Coverage(rootType(exported), patterns));
         return true;
     }
 

@@ -14,11 +14,11 @@ public interface Folders {
     List<FolderStatus> list();
 
     /**
-     * Returns the patterns that the recorded bases of a folder cover, on all branches.
+     * Returns the patterns that the kept export of a folder covers, and its recorded bases on all branches.
      *
      * @param name the name of the folder
      * @param commit the commit by whose schema the patterns are spelled
-     * @return the patterns; none for a folder that was never applied
+     * @return the patterns; none for a folder that was neither exported nor applied
      */
     List<String> patterns(String name, CommitId commit);
 
@@ -27,10 +27,11 @@ public interface Folders {
      *
      * @param name the name of the folder
      * @param commit the commit that was exported
+     * @param patterns the patterns of the export
      * @return false in a tree of format version 1, which keeps no records
      * @throws io.revtree.RevisionNotFoundException if there is no such commit
      */
-    boolean keepExport(String name, CommitId commit);
+    boolean keepExport(String name, CommitId commit, List<String> patterns);
 
     /**
      * Deletes the records of a folder, so that prunes may drop its commits. Its next base is the commit of its export.

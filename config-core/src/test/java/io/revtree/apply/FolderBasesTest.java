@@ -78,7 +78,7 @@ class FolderBasesTest extends Applying {
 
     @Test
     void anExportIsKeptUntilItIsAppliedAndAForgottenOneIsPruned() {
-        root.folders().keepExport("config", requireNonNull(exported));
+        root.folders().keepExport("config", requireNonNull(exported), List.of("/"));
         hotfix(A, 99);
         pruneAll();
         assertThat(plan()).containsExactly("drift UPDATE " + A);
@@ -148,7 +148,7 @@ class FolderBasesTest extends Applying {
             assertThat(plan(first, PRUNE)).containsExactly("ADD " + A, "ADD " + B);
             assertThatThrownBy(prepare(first)::submit).hasMessageContaining("revtree upgrade");
             assertThat(first.folders()
-                            .keepExport("config", first.head().commit().id()))
+                            .keepExport("config", first.head().commit().id(), List.of("/")))
                     .isFalse();
         }
     }

@@ -89,7 +89,7 @@ class RandomFoldersTest extends Applying {
     }
 
     private void keepExport() {
-        root.folders().keepExport("config", Objects.requireNonNull(exported));
+        root.folders().keepExport("config", Objects.requireNonNull(exported), List.of("/"));
     }
 
     private static @Nullable Values change(Map<String, Values> state, String name, Random random) {

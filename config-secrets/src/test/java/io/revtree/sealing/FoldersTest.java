@@ -97,7 +97,7 @@ class FoldersTest {
     void afterAMarkingNoFolderKeepsAPlainValueOnAnyBranch() {
         ConfigRoot old = fleets.createUnmarked();
         Message a = old.get(A);
-        old.folders().keepExport("unapplied", old.head().commit().id());
+        old.folders().keepExport("unapplied", old.head().commit().id(), List.of("/"));
         apply(old, a, old.get(B)).submit();
         old.setField(A, "password", "hotfix");
         apply(old, a, old.get(B, Device.class).toBuilder().setNote("main").build())

@@ -32,7 +32,7 @@ public interface TreeHead extends TreeState {
     Outcome write(Write write, WriteOptions options);
 
     /**
-     * Merges the files of a folder into the branch, as one commit. A dry run is its plan. In a conflict, the tree is "ours" and the
+     * Merges the files of a folder into the branch, as one commit, or previews that. In a conflict, the tree is "ours" and the
      * files are "theirs". An expected change that this folder has made already is no fault: the outcome is UNCHANGED, and the report
      * names the commit.
      *
@@ -44,6 +44,15 @@ public interface TreeHead extends TreeState {
      *     is no base
      */
     FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress);
+
+    /**
+     * Previews {@link #apply} for a caller who need only be allowed to read the folder's nodes, such as the job of a pull request.
+     * Unlike a dry run, a plan ignores write rights and protected paths.
+     *
+     * @param options the options of a dry run
+     * @param progress receives the number of files that were compared so far
+     */
+    FolderOutcome plan(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress);
 
     /**
      * Seals a value for one field with the key of the branch, and commits nothing. The node need not exist.

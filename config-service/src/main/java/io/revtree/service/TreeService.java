@@ -141,9 +141,10 @@ public interface TreeService {
      *
      * @param folder the name of the folder
      * @param revision the exported commit
+     * @param patterns the patterns of the export; the caller needs the right to write all that they cover
      * @return whether the commit is kept; false in a tree of format version 1
      */
-    boolean keepExport(String folder, String revision);
+    boolean keepExport(String folder, String revision, List<String> patterns);
 
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);

@@ -22,6 +22,8 @@ import io.revtree.examples.access.Device;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.service.access.Grant;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException.Reason;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
@@ -182,6 +184,15 @@ class ProposedWriteTest {
 
             assertThat(network.vlan(PROTECTED)).isEqualTo(vlan);
         }
+    }
+
+    @Test
+    void theDryRunOfAFolderIsRefusedWhereItsCommitWouldBe() {
+        String exported = root.head().commit().id().toString();
+        WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 10, null);
+
+        assertRefused(Reason.PROTECTED, "is protected", () -> apply(exported, 100, dryRun));
+        assertThat(apply(exported, 100, dryRun.by(Passage.PROPOSAL)).kind()).isEqualTo(Outcome.Kind.PREVIEWED);
     }
 
     private Outcome apply(String exported, int vlan, WriteOptions options) {

@@ -8,6 +8,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.MergeConflictException;
 import io.revtree.Region;
+import io.revtree.Retention;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.Violation;
@@ -260,19 +261,42 @@ class RightsTest {
                 .outcome();
     }
 
+    private static Outcome plan(TreeService caller, Folder folder) {
+        return caller.head(null)
+                .plan(folder, ApplyOptions.STANDARD, DRY_RUN, done -> {})
+                .outcome();
+    }
+
     @Test
     void aFolderNeedsRightsOnAllThatItAndItsBaseCover() {
         TreeService reader = team(root, Grant.reading("/devices/**"), Grant.writing(OWN + "/**"));
         apply(network.service, folder("shared", "/devices/*"), COMMIT);
 
-        assertRefused(
-                Reason.FORBIDDEN, "narrow its patterns", () -> apply(team, folder("mine", "/devices/*"), DRY_RUN));
-        assertThat(apply(reader, folder("mine", "/devices/*"), DRY_RUN).kind()).isEqualTo(Outcome.Kind.PREVIEWED);
-        assertRefused(
-                Reason.FORBIDDEN, "narrow its patterns", () -> apply(reader, folder("mine", "/devices/*"), COMMIT));
-        assertRefused(Reason.FORBIDDEN, "another name", () -> apply(team, folder("shared", OWN), COMMIT));
-        assertRefused(Reason.FORBIDDEN, "another name", () -> team.keepExport("shared", "main"));
-        assertThat(team.keepExport("mine", "main")).isTrue();
+        Folder wide = folder("mine", "/devices/*");
+        assertRefused(Reason.FORBIDDEN, "may not read everything", () -> plan(team, wide));
+        assertThat(plan(reader, wide).kind()).isEqualTo(Outcome.Kind.PREVIEWED);
+        for (WriteOptions options : List.of(DRY_RUN, COMMIT)) {
+            assertRefused(Reason.FORBIDDEN, "may not write everything", () -> apply(reader, wide, options));
+            assertRefused(Reason.FORBIDDEN, "another name", () -> apply(team, folder("shared", OWN), options));
+        }
+        assertRefused(Reason.FORBIDDEN, "another name", () -> team.keepExport("shared", "main", List.of(OWN)));
+        assertThat(team.keepExport("mine", "main", List.of(OWN))).isTrue();
         assertThat(apply(team, folder("mine", OWN), COMMIT).kind()).isEqualTo(Outcome.Kind.UNCHANGED);
+    }
+
+    @Test
+    void anExportReservesTheNameOfItsFolderForThoseWhoMayWriteItsNodes() {
+        TreeService others = team(root, Grant.writing(OTHER + "/**"));
+        assertThat(others.keepExport("theirs", "main", List.of(OTHER))).isTrue();
+        root.prune(Retention.lastCommits(1));
+
+        assertRefused(Reason.FORBIDDEN, "another name", () -> team.keepExport("theirs", "main", List.of(OWN)));
+        assertRefused(Reason.FORBIDDEN, "another name", () -> apply(team, folder("theirs", OWN), COMMIT));
+        assertRefused(
+                Reason.FORBIDDEN, "may not write everything", () -> team.keepExport("new", "main", List.of(OTHER)));
+        assertThat(others.keepExport("theirs", "main", List.of(OTHER))).isTrue();
+
+        root.folders().forget("theirs");
+        assertThat(team.keepExport("theirs", "main", List.of(OWN))).isTrue();
     }
 }

@@ -38,8 +38,17 @@ final class RemoteHead extends RemoteState implements TreeHead {
 
     @Override
     public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        return send("apply", folder, how, options);
+    }
+
+    @Override
+    public FolderOutcome plan(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        return send("plan", folder, how, options);
+    }
+
+    private FolderOutcome send(String route, Folder folder, ApplyOptions how, WriteOptions options) {
         return connection.json(
-                requests.of(folder, how, options, branch),
+                requests.of(route, folder, how, options, branch),
                 answer -> new FolderOutcome(answers.outcome(answer, options.changesMax()), answers.report(answer)));
     }
 

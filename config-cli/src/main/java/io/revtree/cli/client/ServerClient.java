@@ -268,9 +268,12 @@ public final class ServerClient implements TreeService, AutoCloseable {
     }
 
     @Override
-    public boolean keepExport(String folder, String revision) {
+    public boolean keepExport(String folder, String revision, List<String> patterns) {
         return connection.json(
-                new ApiRequest("POST", "/v1/exports").with("name", folder).with("rev", revision),
+                new ApiRequest("POST", "/v1/exports")
+                        .with("name", folder)
+                        .with("rev", revision)
+                        .withEach("pattern", patterns),
                 answer -> answer.get("kept").getAsBoolean());
     }
 

@@ -39,9 +39,9 @@ record WriteRequests(JsonCodec codec) {
     }
 
     /** Returns the request that applies a folder. Its dry run is a plan, which a reader may ask for. */
-    ApiRequest of(Folder folder, ApplyOptions how, WriteOptions options, String branch) {
+    ApiRequest of(String route, Folder folder, ApplyOptions how, WriteOptions options, String branch) {
         // The number of changes also bounds the drift and the removals, and a report has all of them.
-        return with(post(options.isDryRun() ? "plan" : "apply"), options, branch, Integer.MAX_VALUE)
+        return with(post(route), options, branch, Integer.MAX_VALUE)
                 .flag("prune", how.prunes())
                 .flag("exact", how.isExact())
                 .flag("allow_empty", how.allowsEmpty())

@@ -60,9 +60,11 @@ public final class FolderExport {
      * The numbers of the files of nodes, by what has happened to them.
      *
      * @param name the name of the folder
+     * @param patterns the patterns of the folder
      * @param hasNewCommit whether the manifest has got the commit of the exported state
      */
-    public record Result(String name, int written, int removed, int unchanged, boolean hasNewCommit) {}
+    public record Result(
+            String name, List<String> patterns, int written, int removed, int unchanged, boolean hasNewCommit) {}
 
     private final Path directory;
     private final Options options;
@@ -162,7 +164,7 @@ public final class FolderExport {
                         keepsCommit && old != null ? old.exportedPatterns() : canonical,
                         longKeys(names)),
                 isSameFolder);
-        return new Result(name, due.size(), gone.size(), unchanged, !keepsCommit);
+        return new Result(name, canonical, due.size(), gone.size(), unchanged, !keepsCommit);
     }
 
     /**
@@ -266,7 +268,7 @@ public final class FolderExport {
 
     private FolderOutcome plan(Folder content, IntConsumer progress) {
         WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 1_000, null);
-        return tree.head().apply(content, ApplyOptions.STANDARD, dryRun, progress);
+        return tree.head().plan(content, ApplyOptions.STANDARD, dryRun, progress);
     }
 
     /** Writes the files that are due, and returns the names of all files. */

@@ -46,14 +46,18 @@ final class Findings {
         return String.join(" and ", parts);
     }
 
-    PlanReport report() {
+    /** Returns the plan for a user who has given {@code --prune}, or has not. */
+    PlanReport report(boolean prunes) {
         List<Section> sections = new ArrayList<>();
         addChanges(sections, "Changes", outcome.changes().shown());
         addChanges(sections, "Drift that stays (from the files to the tree)", report.drift());
-        add(sections, "Removals that need --prune", report.removals().stream().map(path -> "- " + path));
         add(
                 sections,
-                "Patterns without any file, whose removals need --allow-empty too",
+                "Removals that need " + (prunes ? "--allow-empty" : "--prune"),
+                report.removals().stream().map(path -> "- " + path));
+        add(
+                sections,
+                "Patterns without any file" + (prunes ? "" : ", whose removals need --allow-empty too"),
                 report.emptyPatterns().stream().map(pattern -> "- " + pattern));
         add(sections, "Conflicts (ours is the tree, theirs the files)", conflicts.stream());
         int listed = outcome.violations().size();

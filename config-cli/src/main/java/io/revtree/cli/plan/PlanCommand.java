@@ -56,7 +56,7 @@ public final class PlanCommand extends ServiceCommand {
             description = "Save the plan for apply, unless it has conflicts or violations.")
     private @Nullable Path file;
 
-    @Option(names = "--exit-code", description = "End with exit code 4 if the plan has changes.")
+    @Option(names = "--exit-code", description = "Exit with 4 if the plan has changes.")
     private boolean tellsChanges;
 
     @Option(
@@ -88,7 +88,7 @@ public final class PlanCommand extends ServiceCommand {
         try (TreeConnection tree = openToRead()) {
             FolderFiles files = FolderFiles.read(directory, tree.head().schema(), terminal());
             Folder folder = files.folder();
-            FolderOutcome planned = new Application(folder, merge.how()).run(tree, dryRun, terminal());
+            FolderOutcome planned = new Application(folder, merge.how()).plan(tree, dryRun, terminal());
             Outcome outcome = planned.outcome();
             Findings findings = new Findings(planned, files, tree);
             hasChanges = outcome.changes().count() > 0;
@@ -98,7 +98,7 @@ public final class PlanCommand extends ServiceCommand {
                 SavedPlan.write(file, tree, folder, merge.how(), take, Objects.requireNonNull(id));
             }
             ExpectOption.tell(id, terminal());
-            print(findings.report(), out);
+            print(findings.report(merge.how().prunes()), out);
             if (!obstacles.isEmpty()) {
                 throw new CommandFault("the plan has " + obstacles
                         + (file == null ? "" : "; " + file + " was not written") + ". "

@@ -103,16 +103,16 @@ public final class ExportCommand extends RevealingCommand {
         }
         landed("the folder is written");
         if (result.hasNewCommit()) {
-            keep(commit, result.name());
+            keep(commit, result);
         }
         out.line(Text.count(result.written(), "file", "files") + " written, " + result.removed() + " removed, "
                 + result.unchanged() + " unchanged");
     }
 
     /** Keeps an exported commit from prunes. The export itself only reads, so that it works beside a writer. */
-    private void keep(CommitId commit, String folder) {
+    private void keep(CommitId commit, FolderExport.Result export) {
         try (TreeConnection tree = openToWrite()) {
-            boolean unused = tree.service().keepExport(folder, commit.toString());
+            boolean unused = tree.service().keepExport(export.name(), commit.toString(), export.patterns());
         } catch (ConfigException | StoreException e) {
             note("a prune before the first apply can drop the exported commit, since it cannot be kept: "
                     + e.getMessage());

@@ -62,17 +62,17 @@ public final class CommitsResource {
                 call.parameters().required("path"), revision, call.parameters().text("base")));
     }
 
-    /** Answers with the dry run of {@link #apply}. It shows nothing that a reader cannot read. */
+    /** Answers with the plan of a folder. It shows nothing that a reader cannot read. */
     public static Reply plan(Call call) {
-        return applying(call, new WriteCall(call).previewing());
+        return applying(call, new WriteCall(call).previewing(), true);
     }
 
     /** Makes one commit of the files of a folder. */
     public static Reply apply(Call call) {
-        return applying(call, new WriteCall(call));
+        return applying(call, new WriteCall(call), false);
     }
 
-    private static Reply applying(Call call, WriteCall write) {
+    private static Reply applying(Call call, WriteCall write, boolean isPlan) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
         body.refuseOthers("name", "patterns", "exported", "exported_patterns", "files", "message", "decisions");
         Preconditions.refuse(call, "give expect, the change_id of the plan");
@@ -84,7 +84,9 @@ public final class CommitsResource {
                 sequence(parameters.text("planned_at")));
         Folder folder = FolderJson.read(body, call.tree().codecFor(call.head()), call.head());
         return write.deciding(body).answer((head, options) -> {
-            FolderOutcome applied = head.apply(folder, how, options, compared -> {});
+            FolderOutcome applied = isPlan
+                    ? head.plan(folder, how, options, compared -> {})
+                    : head.apply(folder, how, options, compared -> {});
             Reply reply = Reply.object(out -> {
                 TreeJson json = call.json();
                 json.outcomeMembers(out, applied.outcome());

@@ -117,12 +117,13 @@ public enum RefsResource {
         });
     }
 
-    /** Keeps {@code rev} from prunes for the folder {@code name}, which was exported from it. */
+    /** Keeps {@code rev} from prunes for the folder {@code name}, which was exported from it with each {@code pattern}. */
     static Reply keepExport(Call call) {
         String folder = call.parameters().required("name");
         String revision = call.parameters().required("rev");
+        List<String> patterns = call.parameters().all("pattern");
         call.parameters().refuseOthers();
-        boolean isKept = call.tree().keepExport(folder, revision);
+        boolean isKept = call.tree().keepExport(folder, revision, patterns);
         return Reply.object(out -> out.name("kept").value(isKept));
     }
 

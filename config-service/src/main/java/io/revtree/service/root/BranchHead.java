@@ -84,20 +84,39 @@ final class BranchHead extends SnapshotState implements TreeHead {
     }
 
     @Override
+    public FolderOutcome plan(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        if (!options.isDryRun()) {
+            throw new IllegalArgumentException("a plan needs the options of a dry run");
+        }
+        refuseResult(options);
+        new FolderRights(root, filter.permit(), snapshot).checkRead(folder.patterns());
+        return merge(folder, how, CommitOptions.standard(), options, progress);
+    }
+
+    @Override
     public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        refuseResult(options);
+        if (options.passage() == Passage.PROPOSAL && options.deadline() != null) {
+            throw RequestException.malformed(
+                    "a folder cannot be proposed with a deadline, since its base would be lost; leave out one of them");
+        }
+        CommitOptions rights = guard(options);
+        FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
+        folders.checkRead(folder.patterns());
+        folders.checkWrite(folder.name(), folder.patterns(), rightsBranch());
+        return isProposing(options)
+                ? proposeFolder(folder, how, options, progress)
+                : merge(folder, how, rights, options, progress);
+    }
+
+    private static void refuseResult(WriteOptions options) {
         if (options.result() != null) {
             throw RequestException.malformed("result shows edits as they are merged; leave it out for a folder");
         }
-        if (isProposing(options)) {
-            return proposeFolder(folder, how, options, progress);
-        }
-        // A plan is for everybody who may read its folder, as the pipeline of a pull request is.
-        CommitOptions rights = options.isDryRun() ? CommitOptions.standard() : guard(options);
-        FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
-        folders.checkPlan(folder);
-        if (!options.isDryRun()) {
-            folders.checkApply(folder, rightsBranch());
-        }
+    }
+
+    private FolderOutcome merge(
+            Folder folder, ApplyOptions how, CommitOptions rights, WriteOptions options, IntConsumer progress) {
         ConfigBranch target = target(rights, filter.permit().revealable() == Region.ALL, options);
         return results.of(() -> {
             PreparedApply apply = new Deciding(root, target, options.choices(), results)
@@ -108,12 +127,6 @@ final class BranchHead extends SnapshotState implements TreeHead {
 
     /** The record of the folder holds for all descendants of its commit, and so for the target after the landing. */
     private FolderOutcome proposeFolder(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
-        if (options.deadline() != null) {
-            throw RequestException.malformed(
-                    "a folder cannot be proposed with a deadline, since its base would be lost; leave out one of them");
-        }
-        CommitOptions unused = guard(options); // the plan alone would not refuse a caller who may not write
-        new FolderRights(root, filter.permit(), snapshot).checkApply(folder, branch());
         AtomicReference<FolderReport> report = new AtomicReference<>();
         Outcome outcome = propose(options, (head, own) -> {
             FolderOutcome applied = head.apply(folder, how, own, progress);

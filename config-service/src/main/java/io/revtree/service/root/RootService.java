@@ -288,11 +288,11 @@ public final class RootService implements TreeService {
     }
 
     @Override
-    public boolean keepExport(String folder, String revision) {
+    public boolean keepExport(String folder, String revision, List<String> patterns) {
         if (permit.isByRules()) {
-            new FolderRights(root, permit, root.head()).checkBase(folder, root.name());
+            new FolderRights(root, permit, root.head()).checkWrite(folder, patterns, root.name());
         }
-        return root.folders().keepExport(folder, root.at(revision).commit().id());
+        return root.folders().keepExport(folder, root.at(revision).commit().id(), patterns);
     }
 
     @Override
