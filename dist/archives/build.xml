@@ -21,7 +21,8 @@
       <fileset dir="${project.build.directory}" includes="revtree-*"/>
     </delete>
     <copy todir="${stage}/common">
-      <fileset dir="${checkout}" includes="LICENSE *.md docs/** examples/** dist/deploy/**" excludes="**/target/**"/>
+      <fileset dir="${checkout}" includes="LICENSE *.md docs/** examples/** dist/deploy/** integration-tests/releases/README.md"
+               excludes="**/target/**"/>
     </copy>
     <copy todir="${stage}/common/completions">
       <fileset dir="${checkout}/config-cli/src/main/resources/io/revtree/cli/completion"/>
