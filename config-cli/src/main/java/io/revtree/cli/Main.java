@@ -35,6 +35,11 @@ public final class Main {
         }
         // Protobuf logs warnings through java.util.logging, which would mix them with the output.
         LogManager.getLogManager().reset();
+        if (args.length > 0 && args[0].equals("reconcile")) {
+            // Its lines name the reconciler. Those of serve keep the logger, which tells the audit log from the
+            // requests.
+            System.setProperty("org.slf4j.simpleLogger.showLogName", "false");
+        }
         System.exit(run(Terminal.ofProcess(), args));
     }
 

@@ -15,8 +15,11 @@ import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -277,6 +280,7 @@ class ReconcileTest {
         root.setField("/switches/b", "password", "correct-horse");
         try (RunningCommand push = start("/switches/b", RECORD)) {
             push.awaitPrinted("targets with secrets will fail; give --key-file FILE, or --sealed");
+            assertThat(push.printed()).containsPattern("WARN .* no key was given");
         }
         for (List<String> options : List.of(List.of("--sealed"), List.of("--key-file", key()))) {
             root.reconcilers().forget("push");
@@ -357,5 +361,45 @@ class ReconcileTest {
 
     private void refused(String arguments, int code, String... parts) {
         cli.run(("reconcile " + arguments).split(" ")).fails(code, parts);
+    }
+
+    @Test
+    void theLogsOfAReconcilerAndItsServerHaveNeitherClassNamesNorPolls() throws Exception {
+        CommandLineRun small = new CommandLineRun(folder.resolve("small")).initSmall();
+        String tokens = folder.resolve("tokens").toString();
+        String token = small.run("token", "push", "--role", "admin", "--tokens", tokens)
+                .lines()
+                .get(0);
+        Path requests = folder.resolve("requests.log");
+        Process server = process("serve", "--listen", "0", "--tokens", tokens, "--store", "rocksdb:" + small.store())
+                .redirectError(requests.toFile())
+                .start();
+        try (BufferedReader link = server.inputReader(StandardCharsets.UTF_8)) {
+            String url = "http://"
+                    + URI.create(Objects.requireNonNull(link.readLine())).getAuthority() + "?token=" + token;
+            Process push = process("reconcile", "push", "/adapters/*", "--store", url, "--", "true")
+                    .start();
+            try (BufferedReader log = push.errorReader(StandardCharsets.UTF_8)) {
+                assertThat(log.readLine()).matches("\\S+ INFO Reconciler push: .*");
+            } finally {
+                push.destroyForcibly().waitFor();
+            }
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+
+        assertThat(requests).content().contains("POST /v1/store/read 200").doesNotContain("POST /v1/store/ref 200");
+    }
+
+    private ProcessBuilder process(String... arguments) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Stream<String> jvm = Stream.of(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + folder,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName());
+        return new ProcessBuilder(Stream.concat(jvm, Stream.of(arguments)).toList());
     }
 }

@@ -3,6 +3,8 @@ package io.revtree.server;
 import io.revtree.server.grpc.GrpcHandler;
 import io.revtree.server.grpc.GrpcOutcome;
 import io.revtree.server.login.Logins;
+import io.revtree.server.resource.StoreResource;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -16,6 +18,11 @@ import org.slf4j.LoggerFactory;
 final class RequestLog extends Handler.Wrapper {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.requests");
+
+    private static final String LINE = "{} {} {} {} {} ms";
+
+    /** The reads of refs, which an idle client of the store repeats so often that they would hide all other requests. */
+    private static final Set<String> POLLS = Set.of(StoreResource.PREFIX + "/ref", StoreResource.PREFIX + "/refs");
 
     private final UnaryOperator<String> routes;
     private final @Nullable ServerMetrics metrics;
@@ -38,7 +45,12 @@ final class RequestLog extends Handler.Wrapper {
         String path = String.valueOf(request.getHttpURI().getPath());
         GrpcOutcome grpc = GrpcHandler.isGrpc(request) ? GrpcOutcome.of(request) : null;
         Object status = grpc == null || grpc.isOk() ? response.getStatus() : grpc.status();
-        LOG.info("{} {} {} {} {} ms", request.getMethod(), path, status, Logins.name(request), nanos / 1_000_000);
+        Object[] parts = {request.getMethod(), path, status, Logins.name(request), nanos / 1_000_000};
+        if (response.getStatus() == 200 && POLLS.contains(path)) {
+            LOG.debug(LINE, parts);
+        } else {
+            LOG.info(LINE, parts);
+        }
         if (metrics == null) {
             return;
         }

@@ -158,7 +158,11 @@ public final class ReconcileCommand extends ServiceCommand {
                 if (keyring == null
                         && !options.isSealed()
                         && !schema.secretFields().isEmpty()) {
-                    log("targets with secrets will fail; give --key-file FILE, or --sealed");
+                    // Not a refusal: the secrets may all be outside of the targets.
+                    LOG.warn(
+                            "Reconciler {}: the tree has secrets and no key was given, so targets with secrets will fail;"
+                                    + " give --key-file FILE, or --sealed to pass them on encrypted",
+                            name);
                 }
                 await(reconciler, end);
                 log("stopping; open calls get ten seconds");

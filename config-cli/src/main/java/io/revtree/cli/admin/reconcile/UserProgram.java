@@ -68,7 +68,7 @@ final class UserProgram {
                             : "it is not on the PATH; no shell is used, so give each argument as a word of its own");
         }
         if (!Files.isRegularFile(file)) {
-            throw refusal(name, Files.exists(file) ? "it is not a file" : "there is no such file");
+            throw refusal(name, Files.exists(file) ? "it is not a file" : "there is no such file" + base(name));
         }
         if (!Files.isExecutable(file)) {
             throw refusal(name, "it is not executable; chmod +x makes it so");
@@ -82,6 +82,13 @@ final class UserProgram {
                             : "its first line names the interpreter " + interpreter + ", which is not a program here");
         }
         return file;
+    }
+
+    /** Returns the words that name the folder in which a relative path starts; none for an absolute path. */
+    private static String base(String name) {
+        return Path.of(name).isAbsolute()
+                ? ""
+                : " in the current folder, " + Path.of("").toAbsolutePath();
     }
 
     private static CommandFault refusal(String name, String reason) {

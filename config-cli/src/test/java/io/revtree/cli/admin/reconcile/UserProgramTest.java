@@ -121,6 +121,7 @@ class UserProgramTest {
         assertRefused("echo hello", "not on the PATH; no shell is used");
         assertRefused("", "not on the PATH");
         assertRefused(file.toString(), "there is no such file");
+        assertRefused("./absent.sh", "in the current folder, " + Path.of("").toAbsolutePath());
         assertRefused(folder.toString(), "it is not a file");
         Files.writeString(file, "#!/bin/sh\r\n");
         assertRefused(file.toString(), "chmod +x");
