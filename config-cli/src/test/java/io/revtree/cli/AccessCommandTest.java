@@ -82,7 +82,8 @@ class AccessCommandTest {
                 .lines()
                 .get(0);
         try (RunningCommand server = revtree.start("serve", "--listen", "0", "--tokens", tokens, "--access", EXAMPLE)) {
-            server.awaitPrinted("?code=");
+            server.awaitPrinted("this link opens the web interface");
+            assertThat(server.printed()).containsSubsequence("?code=", "this link");
             String url = Pattern.compile("http://127\\.0\\.0\\.1:\\d+(?=/login)")
                     .matcher(server.printed())
                     .results()
@@ -108,7 +109,7 @@ class AccessCommandTest {
         assertThat(start.code()).isEqualTo(1);
         assertThat(start.err().lines()).hasSize(5).last().asString().contains("the server does not start");
         revtree.run("serve", "--listen", "0", "--tokens", tokens, "--access", EXAMPLE, "--no-login")
-                .fails(2, "leave out no-login");
+                .fails(2, "leave out --no-login");
     }
 
     @Test

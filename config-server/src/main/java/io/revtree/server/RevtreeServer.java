@@ -33,6 +33,7 @@ import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -544,7 +545,7 @@ public final class RevtreeServer implements AutoCloseable {
             }
             if (accessFile != null && !hasLogin) {
                 throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
-                        + " file binds; leave out no-login, and give each caller a token");
+                        + " file binds; leave out --no-login, and give each caller a token");
             }
             Issuers trusted = new Issuers(issuers == null ? List::of : issuers, issuerTime, issuerPatience);
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
@@ -603,8 +604,9 @@ public final class RevtreeServer implements AutoCloseable {
             try {
                 jetty.start();
             } catch (IOException e) {
-                throw new IOException(
-                        "cannot listen at " + connector.getHost() + " port " + port + ": " + e.getMessage(), e);
+                // Jetty's own message only repeats the address.
+                String reason = e.getCause() instanceof BindException cause ? cause.getMessage() : e.getMessage();
+                throw new IOException("cannot listen at " + connector.getHost() + " port " + port + ": " + reason, e);
             } catch (Exception e) {
                 throw new IllegalStateException("the server did not start: " + e.getMessage(), e);
             }
@@ -646,13 +648,14 @@ public final class RevtreeServer implements AutoCloseable {
         private void refuseUnprotected() {
             if (!isBehindProxy && tls == null) {
                 throw new IllegalArgumentException("other machines reach " + address
-                        + ", and the server has no TLS; give it a certificate with cert and key,"
-                        + " or put a proxy with TLS before it and say so with behind-proxy");
+                        + ", and the server has no TLS; give it a certificate with --cert and --key,"
+                        + " or put a proxy with TLS before it and say so with --behind-proxy");
             }
             if (!hasLogin && !isUnsafe) {
-                throw new IllegalArgumentException("other machines reach " + address
-                        + (isBehindProxy ? " through the proxy" : "")
-                        + ", and everybody could change the tree; leave out no-login, or add unsafe if that is meant");
+                throw new IllegalArgumentException(
+                        "other machines reach " + address
+                                + (isBehindProxy ? " through the proxy" : "")
+                                + ", and everybody could change the tree; leave out --no-login, or add --unsafe if that is meant");
             }
         }
 

@@ -27,6 +27,8 @@ import io.revtree.server.ServerMetrics;
 import io.revtree.service.request.TimeText;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +44,8 @@ import picocli.CommandLine.Option;
         description = {
             "Serve the tree over HTTP and gRPC, until Ctrl-C.",
             "On this machine alone, the command prints a URL that logs one browser in. Programs, and callers from other"
-                    + " machines, need a token that revtree token has made."
+                    + " machines, need a token that revtree token has made.",
+            "The server can have two private keys: --key is for TLS, and --key-file is for the tree's secrets."
         },
         footer = {
             "",
@@ -82,7 +85,8 @@ public final class ServeCommand extends StoreCommand {
                 names = "--key",
                 required = true,
                 paramLabel = "FILE",
-                description = "PEM file with the private key of the certificate.")
+                description =
+                        "PEM file with the private key of the TLS certificate. The key of the tree's secrets is --key-file.")
         @SuppressWarnings("NullAway.Init") // set by picocli
         private Path key;
 
@@ -208,6 +212,13 @@ public final class ServeCommand extends StoreCommand {
             // The output of a service is a log, and whoever reads it must not get all rights.
             out.line((server.isOpenToOthers() ? server.uri() : server.loginUri(name)).toString());
             out.flush();
+            // Scripts read the first line, some with stderr merged into it, so the explanation comes second.
+            terminal()
+                    .errorLineIfOpen("revtree: "
+                            + (server.isOpenToOthers()
+                                    ? "the server listens at this URL"
+                                    : "this link opens the web interface, and logs one browser in as an admin")
+                            + "; Ctrl-C stops the server");
             end.await(server::close);
         }
     }
@@ -227,8 +238,15 @@ public final class ServeCommand extends StoreCommand {
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFault(String.valueOf(e.getMessage()), e);
+            throw new CommandFault(
+                    e.getMessage() + (isAboutAddress(e) ? "; choose another port or address with --listen" : ""), e);
         }
+    }
+
+    private static boolean isAboutAddress(@Nullable Throwable fault) {
+        return fault instanceof BindException
+                || fault instanceof UnknownHostException
+                || (fault != null && isAboutAddress(fault.getCause()));
     }
 
     private Duration age(String text) {

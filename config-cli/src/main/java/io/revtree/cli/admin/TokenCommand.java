@@ -20,9 +20,16 @@ import picocli.CommandLine.Parameters;
         description = {
             "Make a token with which a person or program calls revtree serve, and print it.",
             "The file keeps only a hash of it. A new token replaces the earlier one of the same name. Running servers"
-                    + " notice at once."
+                    + " notice at once.",
+            "To list the tokens, read the file: each line has a role, a hash and a name."
         },
-        footer = {"", "Examples:", "  revtree token anna --role write", "  revtree token -d anna"})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree token anna --role write",
+            "  revtree token -d anna",
+            "  cut -d ' ' -f 1,3- ~/.config/revtree/tokens"
+        })
 public final class TokenCommand extends Subcommand {
 
     @Parameters(

@@ -16,7 +16,8 @@ final class TokenFiles {
     @Option(
             names = "--tokens",
             paramLabel = "FILE",
-            description = "The file with the tokens; by default revtree/tokens in the folder for your settings.")
+            description =
+                    "The file with the tokens; by default revtree/tokens in XDG_CONFIG_HOME, or else in ~/.config.")
     private @Nullable Path file;
 
     Path path(Terminal terminal) {

@@ -30,6 +30,6 @@ public record Admission(Caller caller, Permit permit, TreeService tree, Predicat
         // Every user of the machine is an anonymous admin, also those who cannot read the key file.
         throw new Refusal(
                 Reason.FORBIDDEN,
-                "a server without logins reveals no secrets; start it without no-login, and use a token with the role admin");
+                "a server without logins reveals no secrets; start it without --no-login, and use a token with the role admin");
     }
 }
