@@ -1,12 +1,23 @@
 package io.revtree.cli;
 
+import io.revtree.ConfigRoot;
+import io.revtree.server.AccessFile;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that errors name no methods of the library, which users of the command line never call. */
+/** Tests that errors give remedies for users of the command line, who never call methods of the library. */
 class ErrorWordsTest {
 
     @TempDir
@@ -67,7 +78,88 @@ class ErrorWordsTest {
     @Test
     void aMissingStoreHasNoOptionsThatNobodyGave() {
         String absent = "rocksdb:" + folder.resolve("absent");
-        revtree.run("log", "--store", absent).fails(3, "; check the path, or create the store first\n");
-        revtree.run("set", "/", "name=x", "--store", absent).fails(3, "or create the store first\n");
+        revtree.run("log", "--store", absent)
+                .fails(3, "; check the path, or create the store first, as revtree init does\n");
+        revtree.run("set", "/", "name=x", "--store", absent).fails(3, "as revtree init does\n");
+    }
+
+    @Test
+    void aChangeOfAKeyPointsToMv() {
+        revtree.run("set", "/devices/olt-1", "id=olt-2").fails(1, "revtree mv");
+    }
+
+    @Test
+    void aSlashAfterAKeyThatIsTextPointsToItsEscape() {
+        revtree.run("get", "/devices/onu/2").fails(1, "no child field '2'", "write it as %2F\n");
+        revtree.run("find", "/devices/onu/2/ports/*").fails(1, "no child field '2'", "write it as %2F\n");
+        revtree.run("get", "/devices/olt-1/ports/1/2").fails(1, "it has no children\n");
+    }
+
+    @Test
+    void aMistypedKeyGetsTheNearestOne() {
+        String match = "; did you mean /devices/olt-1?\n";
+        for (String command : List.of("get", "log", "rm", "edit")) {
+            revtree.run(command, "/devices/otl-1").fails(1, "/devices/otl-1: there is no such node" + match);
+        }
+        revtree.run("diff", "main~1", "main", "/devices/otl-1").fails(1, match);
+        revtree.run("set", "/devices/otl-1/ports/1", "label=x").fails(1, "there is no node /devices/otl-1", match);
+    }
+
+    @Test
+    void aNumberOrAKeyOfAnotherStateIsNotSuggested() {
+        revtree.run("get", "/devices/olt-1/ports/100").fails(1, "there is no such node\n");
+        revtree.run("get", "/devices/otl-1", "--at", "main~1").fails(1, "there is no such node\n");
+    }
+
+    @Test
+    void aVeryLargeContainerIsNotSearchedForAMatch() {
+        String devices = IntStream.range(0, 2_001)
+                .mapToObj(i -> "{\"id\": \"olt-" + i + "\"}")
+                .collect(Collectors.joining(",", "{\"devices\": [", "]}"));
+        revtree.run("import", revtree.file("many.json", devices).toString()).succeeds();
+
+        revtree.run("get", "/devices/otl-1").fails(1, "there is no such node\n");
+    }
+
+    @Test
+    void aMistypedRevisionGetsTheNearestBranchOrTag() {
+        revtree.run("tag", "friday").succeeds();
+
+        revtree.run("get", "/", "--at", "fridya").fails(1, "; did you mean friday?\n");
+        revtree.run("diff", "mian~1", "main").fails(1, "; did you mean main?\n");
+        revtree.run("merge", "firday").fails(1, "; did you mean friday?\n");
+        revtree.run("branch", "next", "firday").fails(1, "; did you mean friday?\n");
+        revtree.run("show", "HEAD").fails(1, "; did you mean main?\n");
+        revtree.run("show", "other").fails(1, "hex digits\n");
+    }
+
+    @Test
+    void aNodeThatTheCallerMayNotReadIsNotSuggested() throws IOException {
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        String token = tokens.add("ben", Role.READ);
+        Path rules = revtree.file("access.yaml", "rules: [{who: 'token:ben', read: [/devices/olt-2, /adapters/*]}]");
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+                ConfigRoot root = ConfigRoot.load(store);
+                RevtreeServer server = RevtreeServer.builder(root)
+                        .port(0)
+                        .tokens(tokens)
+                        .access(AccessFile.open(rules, root))
+                        .start()) {
+            revtree.with("REVTREE_STORE", "")
+                    .with("REVTREE_SERVER", "http://" + server.uri().getAuthority())
+                    .with("REVTREE_TOKEN", token);
+
+            revtree.run("get", "/adapters/xsg").fails(1, "did you mean /adapters/xgs?\n");
+            revtree.run("get", "/devices/olt-2").fails(1, "there is no such node\n");
+        }
+    }
+
+    @Test
+    void serveNamesOptionsAsTheUserTypesThem() {
+        String tokens = folder.resolve("tokens").toString();
+        revtree.run("serve", "--tokens", tokens, "--listen", "0.0.0.0:0")
+                .fails(2, "--cert and --key", "--behind-proxy");
+        revtree.run("serve", "--tokens", tokens, "--listen", "0", "--behind-proxy", "--no-login")
+                .fails(2, "--no-login", "--unsafe");
     }
 }

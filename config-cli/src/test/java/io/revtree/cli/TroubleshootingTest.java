@@ -132,11 +132,13 @@ class TroubleshootingTest {
     private void provokeErrorsOfEdits() {
         provoke("set /devices/olt-02 vlan=7");
         provoke("get /device/olt-01");
+        provoke("get /devices/ge-0/1");
         provoke("set /devices vlan=7");
         provoke("set /devices/olt-01 vlna=7");
         provoke("set /devices/olt-01 vlan=ten");
         provoke("set /devices/olt-01 id=olt-02");
         provoke("get / --at friday");
+        provoke("get / --at mian");
         provoke("set /devices/olt-01 vlan=5000");
         provoke("set /devices/olt-01 profile=silver");
         provoke("rm /profiles/gold");
@@ -167,6 +169,7 @@ class TroubleshootingTest {
                 revtree.start("reconcile", "push", "/devices/*", "--sealed", "--", "sh", "-c", "exit 65")) {
             push.awaitPrinted("exit code 65");
         }
+        provoke("reconcile push /devices/* -- ./push.sh");
         provoke("status");
         provoke("status --wait main --timeout 1s");
     }

@@ -58,6 +58,11 @@ public final class KeyShape {
         return parts.length > 1;
     }
 
+    /** Returns whether the last field of a key is a string. */
+    public boolean endsWithText() {
+        return parts.length > 0 && parts[parts.length - 1].kind == KeyKind.STRING;
+    }
+
     /** Returns the names of the key fields in their order; empty if children have positions. */
     public List<String> fieldNames() {
         return Arrays.stream(parts).map(part -> part.field.getName()).toList();

@@ -381,8 +381,9 @@ public final class TreeSchema {
         }
         checkKeepsNumbersOf(older);
         if (!extendsOrEquals(older)) {
-            throw new SchemaMismatchException("the new schema lacks what that of the tree has: " + lacks(older)
-                    + "; add it, since a tree keeps all that it ever had");
+            throw new SchemaMismatchException(
+                    "the new schema lacks fields or enum values of the stored schema: " + lacks(older)
+                            + "; put them back with the same numbers, since they can be renamed but not deleted");
         }
         if (hasSecrets() || older.hasSecrets()) {
             SecretComparison.checkUpgrade(older, CombinedSchemas.upgraded(older, this));

@@ -116,10 +116,12 @@ final class PatternCheck {
                         + text(segments.subList(0, matched)));
             }
         }
+        boolean followsKey = matched > 1 && !segments.get(matched - 1).contains(PathPattern.ONE);
         return fault("there is no child field '" + wanted + "'; "
                 + (names.isEmpty()
                         ? "the nodes there have no children"
-                        : "there are " + names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", "))));
+                        : "there are " + names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", ")))
+                + (followsKey ? ResolvedPath.SLASH_HINT : ""));
     }
 
     private NodeNotFoundException fault(String problem) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResolvedPath {
 
+    /** The end of the error for an unknown field that may be the rest of the key before it. */
+    static final String SLASH_HINT = "; if a key contains /, write it as %2F";
+
     private final ConfigPath path;
     private final NodeType from;
     private final ChildField[] fields;
@@ -56,7 +59,10 @@ final class ResolvedPath {
         for (int i = 0; i < count; i++) {
             ChildField field = type.child(segments.get(i));
             if (field == null) {
-                throw unknown(path, type, segments.get(i));
+                boolean followsText = length > 0
+                        && keys[length - 1] != null
+                        && fields[length - 1].key().endsWithText();
+                throw unknown(path, type, segments.get(i), followsText);
             }
             if (field.isContainer()) {
                 if (++i == count) {
@@ -82,15 +88,17 @@ final class ResolvedPath {
         return key;
     }
 
-    private static NodeNotFoundException unknown(ConfigPath path, NodeType type, String name) {
+    private static NodeNotFoundException unknown(ConfigPath path, NodeType type, String name, boolean followsText) {
         String known = type.children().isEmpty()
                 ? "it has no children"
                 : "its children are "
                         + type.children().stream().map(ChildField::name).collect(Collectors.joining(", "));
-        String plain = type.descriptor().findFieldByName(name) == null
+        boolean isUnknown = type.descriptor().findFieldByName(name) == null;
+        String hint = isUnknown && followsText ? SLASH_HINT : "";
+        String plain = isUnknown
                 ? "has no child field '" + name + "'"
                 : "keeps '" + name + "' as a plain field, to be read with its node";
-        return new NodeNotFoundException(path.toString(), type.fullName() + " " + plain + "; " + known);
+        return new NodeNotFoundException(path.toString(), type.fullName() + " " + plain + "; " + known + hint);
     }
 
     ConfigPath path() {

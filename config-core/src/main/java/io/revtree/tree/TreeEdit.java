@@ -99,7 +99,7 @@ final class TreeEdit {
                         ? "the message lacks its key; set " + fields + " to '" + shape.format(key)
                                 + "', as the path says"
                         : "the message has the key '" + shape.format(now) + "', not that of the path; set " + fields
-                                + " to what the path says, or remove the child and add it under its new key");
+                                + " to what the path says, or rename the child, as revtree mv does");
     }
 
     Node add(Node root, Message message) {

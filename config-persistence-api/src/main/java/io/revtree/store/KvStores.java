@@ -140,10 +140,10 @@ public final class KvStores {
         all.forEach(provider -> schemes.addAll(provider.schemes()));
         String artifact = ARTIFACTS.get(url.scheme());
         String remedy = artifact == null
-                ? "add the artifact that has its provider, or check the spelling"
+                ? "check the spelling, or put the store's artifact on the class path"
                 : "add the artifact io.revtree:" + artifact;
         String problems = broken.isEmpty() ? "" : "; providers that could not be loaded: " + String.join("; ", broken);
-        return "no store for " + url.scheme() + ": URLs was found; found are "
+        return "the store URL begins with the unknown scheme '" + url.scheme() + ":'; the known schemes are "
                 + (schemes.isEmpty() ? "none" : String.join(", ", schemes)) + "; " + remedy + problems;
     }
 

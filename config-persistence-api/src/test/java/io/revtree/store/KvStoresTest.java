@@ -101,7 +101,7 @@ class KvStoresTest {
 
     @Test
     void aSchemeOfNoProviderIsRefusedWithThoseFoundAndTheArtifactToAdd() {
-        refused("redis://h", "redis:", "found are newer, probe, probes, twin", "io.revtree:store-redis");
+        refused("redis://h", "redis:", "the known schemes are newer, probe, probes, twin", "io.revtree:store-redis");
         refused("etcds://h", "io.revtree:store-etcd");
         refused("foo:x", "foo:", "newer, probe, probes, twin", "check the spelling");
     }

@@ -1,6 +1,7 @@
 package io.revtree.cli.read;
 
 import io.revtree.ConfigChange;
+import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
@@ -82,19 +83,23 @@ public final class DiffCommand extends ServiceCommand {
             throw usage("give either --json-patch or --unified");
         }
         try (TreeConnection tree = openToRead()) {
-            DiffRequest request = request(tree, isPath ? "" : to, below.equals("/") ? null : below);
-            if (jsonPatch) {
-                out.line(tree.service().jsonPatch(request));
-                return;
-            }
-            Consumer<ConfigChange> printer = style.printer(tree, out);
-            tree.service().diff(request).changes().forEach(change -> {
-                hasChanges = true;
-                printer.accept(change);
-            });
-            if (!hasChanges) {
-                ReadCommand.checkExists(tree.at(request.to()), below);
-            }
+            NearMatches.run(tree, null, () -> print(tree, isPath ? "" : to, below, out));
+        }
+    }
+
+    private void print(TreeConnection tree, String after, String below, Output out) {
+        DiffRequest request = request(tree, after, below.equals("/") ? null : below);
+        if (jsonPatch) {
+            out.line(tree.service().jsonPatch(request));
+            return;
+        }
+        Consumer<ConfigChange> printer = style.printer(tree, out);
+        tree.service().diff(request).changes().forEach(change -> {
+            hasChanges = true;
+            printer.accept(change);
+        });
+        if (!hasChanges) {
+            ReadCommand.checkExists(tree.at(request.to()), below);
         }
     }
 

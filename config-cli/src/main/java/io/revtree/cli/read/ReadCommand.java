@@ -1,6 +1,7 @@
 package io.revtree.cli.read;
 
 import com.google.protobuf.Message;
+import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
@@ -25,7 +26,7 @@ abstract class ReadCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         try (TreeConnection tree = open()) {
-            read(tree, state(tree), out);
+            NearMatches.run(tree, at, () -> read(tree, state(tree), out));
         }
     }
 

@@ -97,7 +97,7 @@ record StoreFolder(Path path) {
     }
 
     private static void checkExists(Path path) {
-        String remedy = "; check the path, or create the store first";
+        String remedy = "; check the path, or create the store first, as revtree init does";
         if (Files.notExists(path)) {
             throw new StoreException("there is no store at " + path + remedy);
         }
