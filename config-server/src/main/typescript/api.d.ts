@@ -333,6 +333,7 @@ interface Arrival {
   waiting: number;
   failing: number;
   complete: boolean;
+  taken_back_by?: string;
 }
 
 /** The state of a commit that is taken back unless it is confirmed. */

@@ -93,6 +93,24 @@ class StatusOutputTest {
     }
 
     @Test
+    void aWaitForACommitThatWasTakenBackFailsAtOnce() {
+        stage.awaitKeeper();
+        CommandLineRun remote = stage.serverShell("anna");
+        String commit = remote.run("set", DB, "replicas=9", "--confirm-within", "1h")
+                .out()
+                .strip();
+        String rollback = remote.run("rollback").out().strip().substring(0, 12);
+        stage.reconcile("push", SERVICES, "refused", DB);
+
+        for (CommandLineRun each : List.of(shell, remote)) {
+            Result wait = each.run("status", "--wait", commit, "--timeout", "1h");
+            assertThat(wait.code()).isEqualTo(1);
+            assertThat(wait.err()).contains(commit.substring(0, 12) + " was taken back by commit " + rollback);
+        }
+        shell.run("show", rollback).succeeds();
+    }
+
+    @Test
     void aWaitForNoReconcilerIsNeverASuccess() {
         assertThat(shell.run("status").code()).isZero();
         shell.run("status", "--wait", "main").fails(1, "no reconciler follows a branch that has");

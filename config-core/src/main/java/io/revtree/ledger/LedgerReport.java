@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -163,18 +164,32 @@ final class LedgerReport {
         return known;
     }
 
-    List<Arrival> arrivals(Repository repository, List<CommitObject> commits) {
+    /**
+     * Returns how far commits have arrived.
+     *
+     * @param isShown whether the caller may know that a commit was taken back
+     */
+    List<Arrival> arrivals(Repository repository, List<CommitObject> commits, Predicate<CommitObject> isShown) {
+        CommitObject newest = head().commit();
         Timeline timeline = new Timeline(repository, head());
         Totals sums = totals();
+        // A rollback names its commit by the sequence, which a commit of a merged branch can have too.
+        List<CommitObject> own = commits.stream()
+                .filter(commit -> repository.commits().isFirstParentAncestor(commit, newest))
+                .toList();
+        Map<Long, CommitObject> rollbacks = timeline.rollbacksAfter(
+                own.stream().mapToLong(CommitObject::sequence).min().orElse(newest.sequence()));
         return commits.stream()
                 .map(commit -> {
                     long at = timeline.arrivalOf(commit);
+                    CommitObject rollback = own.contains(commit) ? rollbacks.get(at) : null;
                     return new Arrival(
                             new CommitId(commit.id()),
                             at >= 0,
                             at >= 0 ? sums.targets : 0,
                             sums.due.stream().filter(since -> since <= at).count(),
-                            sums.failing.stream().filter(since -> since <= at).count());
+                            sums.failing.stream().filter(since -> since <= at).count(),
+                            rollback != null && isShown.test(commit) ? new CommitId(rollback.id()) : null);
                 })
                 .toList();
     }

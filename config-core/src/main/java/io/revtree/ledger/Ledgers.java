@@ -1,6 +1,7 @@
 package io.revtree.ledger;
 
 import com.google.protobuf.Message;
+import io.revtree.Commit;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
@@ -13,6 +14,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.lease.LeaseRef;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.log.VisibleCommits;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.RefName;
 import io.revtree.refs.SideRefs;
@@ -206,7 +208,13 @@ public final class Ledgers implements Reconcilers {
         LedgerReader reader = reader(name);
         // They are resolved first, so that the head of the report is not older.
         List<CommitObject> commits = revisions.stream().map(repository::find).toList();
-        return reader.ask((report, holder) -> shown(report).arrivals(repository, commits));
+        return reader.ask((report, holder) -> shown(report).arrivals(repository, commits, this::isShown));
+    }
+
+    /** Returns whether the caller sees any of a commit's change. */
+    private boolean isShown(CommitObject commit) {
+        Commit shown = new VisibleCommits(visible).of(repository, commit);
+        return !shown.equals(shown.withPlaceOnly());
     }
 
     @Override

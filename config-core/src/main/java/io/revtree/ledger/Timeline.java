@@ -92,12 +92,35 @@ final class Timeline {
     /** Returns the commits after a sequence that take others back and can still be read, oldest first. */
     List<Step> takeBacksAfter(long sequence) {
         return takeBacks.computeIfAbsent(
-                Math.max(sequence, head.commit().sequence() - SEARCHED_MAX),
-                after -> stepsAfter(after, commit -> commit.takesBack() > 0));
+                searchedAfter(sequence), after -> stepsAfter(after, commit -> commit.takesBack() > 0));
+    }
+
+    /** Returns the commits after a sequence that take others back, by the sequences of those others. */
+    Map<Long, CommitObject> rollbacksAfter(long sequence) {
+        Map<Long, CommitObject> found = new HashMap<>();
+        commitsAfter(searchedAfter(sequence), commit -> commit.takesBack() > 0)
+                .forEach(commit -> found.put(commit.takesBack(), commit));
+        return found;
+    }
+
+    private long searchedAfter(long sequence) {
+        return Math.max(sequence, head.commit().sequence() - SEARCHED_MAX);
     }
 
     private List<Step> stepsAfter(long sequence, Predicate<CommitObject> isWanted) {
         List<Step> found = new ArrayList<>();
+        for (CommitObject commit : commitsAfter(sequence, isWanted)) {
+            Step step = stepTo(commit.sequence());
+            if (step != null && !step.before().commit().root().equals(commit.root())) {
+                found.add(0, step);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the wanted commits after a sequence, newest first. */
+    private List<CommitObject> commitsAfter(long sequence, Predicate<CommitObject> isWanted) {
+        List<CommitObject> found = new ArrayList<>();
         long count = head.commit().sequence() - sequence;
         Iterator<CommitObject> commits = repository.commits().firstParents(head.commit(), sequence + 1, count);
         for (long left = count; left > 0 && commits.hasNext(); left--) {
@@ -105,9 +128,8 @@ final class Timeline {
             if (commit.sequence() <= sequence) {
                 break;
             }
-            Step step = isWanted.test(commit) ? stepTo(commit.sequence()) : null;
-            if (step != null && !step.before().commit().root().equals(commit.root())) {
-                found.add(0, step);
+            if (isWanted.test(commit)) {
+                found.add(commit);
             }
         }
         return found;

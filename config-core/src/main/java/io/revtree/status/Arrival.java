@@ -1,6 +1,7 @@
 package io.revtree.status;
 
 import io.revtree.CommitId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of one commit towards the targets of a reconciler.
@@ -10,15 +11,23 @@ import io.revtree.CommitId;
  * @param targets the number of all targets
  * @param waiting the number of targets that need a call for this commit or an earlier one
  * @param failing the number of waiting targets whose last call failed
+ * @param takenBackBy the rollback commit of a commit with a {@link Deadline}; null if the newest 10,000 commits of the branch have none
  */
-public record Arrival(CommitId commit, boolean isOnBranch, long targets, long waiting, long failing) {
+public record Arrival(
+        CommitId commit,
+        boolean isOnBranch,
+        long targets,
+        long waiting,
+        long failing,
+        @Nullable CommitId takenBackBy) {
 
     /**
-     * Returns whether every target has been applied from this commit or a later one, or needs no call for it.
+     * Returns whether every target has been applied from this commit or a later one, or needs no call for it. The arrival of a
+     * commit that was taken back is never complete, because the later commits lack its change.
      *
-     * @return true if no target is waiting
+     * @return true if no target is waiting, and the commit was not taken back
      */
     public boolean isComplete() {
-        return isOnBranch && waiting == 0;
+        return isOnBranch && waiting == 0 && takenBackBy == null;
     }
 }

@@ -74,13 +74,14 @@ public interface Reconcilers {
      * @param name the name of the reconciler
      * @param revision a branch, a tag or the id of a commit; it is resolved once
      * @param timeout the longest wait
-     * @return the last answer, which {@link Arrival#isComplete is complete} unless the time ran out or the commit is not on the branch
+     * @return the last answer, which {@link Arrival#isComplete is complete} unless the time ran out, or the commit is not on the
+     *     branch or was taken back
      * @throws InterruptedException if the thread is interrupted
      */
     default Arrival await(String name, String revision, Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
         Arrival arrival = arrivals(name, List.of(revision)).get(0);
-        for (long pauseMillis = 10; arrival.isOnBranch() && !arrival.isComplete(); ) {
+        for (long pauseMillis = 10; arrival.waiting() > 0 && arrival.takenBackBy() == null; ) {
             long leftMillis = TimeUnit.MILLISECONDS.convert(timeout.minusNanos(System.nanoTime() - began));
             if (leftMillis <= 0) {
                 break;

@@ -3,14 +3,18 @@ package io.revtree.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.ReconcilerException;
 import io.revtree.status.Arrival;
+import io.revtree.status.Deadline;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,5 +49,21 @@ class PartialStatusTest extends Campuses {
 
         assertThat(own.retry("push", "/")).isEqualTo(2);
         assertThat(status(root).due()).isEqualTo(3);
+    }
+
+    @Test
+    void theRollbackOfAHiddenCommitIsHidden() {
+        ConfigRoot root = create(2);
+        start(root).close();
+        Deadline hour = new Deadline(Duration.ofHours(1), null);
+        for (String name : List.of("s0", "s1")) {
+            root.with(CommitOptions.standard().deadline(hour)).put(path(name), device(name, 2));
+            root.confirmations().rollback("main");
+        }
+        Reconcilers own = root.reconcilers(root.head().region(List.of(path("s1") + "/**")));
+
+        assertThat(own.arrivals("push", List.of("main~3", "main~1")))
+                .map(Arrival::takenBackBy)
+                .containsExactly(null, root.head().commit().id());
     }
 }

@@ -143,7 +143,7 @@ class StatusTest extends Campuses {
         assertThat(root.reconcilers().await("push", "main~1", HANG).isComplete())
                 .isTrue();
         assertThat(root.reconcilers().await("push", "main", Duration.ofMillis(20)))
-                .isEqualTo(new Arrival(root.head().commit().id(), true, 2, 1, 1));
+                .isEqualTo(new Arrival(root.head().commit().id(), true, 2, 1, 1, null));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.revtree.examples.access.Port;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Target;
+import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,6 +149,28 @@ class PageReconcilersIT {
             browser.go("/tree/devices?branch=draft");
             browser.find("nav a", "Reconcilers");
             assertThat(browser.all(".mark")).as("marks of another branch").isEmpty();
+        }
+    }
+
+    @Test
+    void aCommitThatWasTakenBackIsNotShownAsArrived() throws Exception {
+        try (Reconciler push = start();
+                Browser browser = Browser.open(network.server)) {
+            Deadline hour = new Deadline(Duration.ofHours(1), null);
+            root.with(CommitOptions.standard().deadline(hour).message("Retire")).remove(SECOND);
+            root.confirmations().rollback("main");
+
+            logIn(browser, Role.READ, "/log");
+            browser.find(".log li:first-child .mark", "arrived");
+            browser.find(".log li:nth-child(2) .mark", "taken back");
+            assertThat(browser.violations()).isEmpty();
+
+            browser.find(".log li:nth-child(2) .commit").click();
+            assertThat(browser.find(".delivery", "taken back").getText())
+                    .contains(push.name())
+                    .doesNotContain("have it");
+            browser.find(".delivery a", "See the rollback commit").click();
+            browser.find(".delivery", "3 of 3 targets have it");
         }
     }
 

@@ -172,7 +172,8 @@ record RemoteReconcilers(Connection connection, Answers answers) implements Reco
                 Answers.member(arrival, "on_branch").getAsBoolean(),
                 Answers.number(arrival, "targets"),
                 Answers.number(arrival, "waiting"),
-                Answers.number(arrival, "failing"));
+                Answers.number(arrival, "failing"),
+                commit(arrival, "taken_back_by"));
     }
 
     private static @Nullable CommitId commit(JsonObject object, String name) {

@@ -1,6 +1,7 @@
 package io.revtree.cli.status;
 
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.Divergence;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
@@ -51,7 +52,8 @@ public final class StatusCommand extends ReconcilerCommand {
             names = "--wait",
             paramLabel = "REV",
             description = "Wait until every target has been applied from this commit or a later one, or needs no call"
-                    + " for it. Without a name, wait for all reconcilers whose branch has the commit.")
+                    + " for it. A commit that was taken back has not arrived, and ends the wait. Without a name,"
+                    + " wait for all reconcilers whose branch has the commit.")
     private @Nullable String revision;
 
     @Option(
@@ -124,7 +126,7 @@ public final class StatusCommand extends ReconcilerCommand {
             Arrival arrival = reconcilers.arrivals(status.name(), List.of(id)).get(0);
             if (arrival.isOnBranch()) {
                 names.add(status.name());
-                if (!arrival.isComplete()) {
+                if (arrival.waiting() > 0 && arrival.takenBackBy() == null) {
                     noteIfStopped(status);
                 }
             }
@@ -141,7 +143,11 @@ public final class StatusCommand extends ReconcilerCommand {
         for (String each : names) {
             Arrival arrival = reconcilers.await(each, id, longest.minusNanos(System.nanoTime() - began));
             lines.print(reconcilers.status(each), arrival);
-            if (!arrival.isComplete()) {
+            CommitId rollback = arrival.takenBackBy();
+            if (rollback != null) {
+                missing.add(each + ": " + shortId + " was taken back by commit " + CommitLines.shortId(rollback) + "; "
+                        + nextCommand("show " + CommitLines.shortId(rollback)) + " tells why");
+            } else if (!arrival.isComplete()) {
                 missing.add(each + ": " + shortId
                         + (arrival.isOnBranch()
                                 ? " has not arrived at " + Text.count(arrival.waiting(), "target", "targets")

@@ -42,7 +42,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
         if (isPending) {
             pending(status).forEach(target -> printTarget(target, Integer.MAX_VALUE));
         } else {
-            printFirst(status, arrival != null && !arrival.isComplete());
+            printFirst(status, arrival != null && arrival.waiting() > 0);
         }
         out.flush();
     }

@@ -93,6 +93,7 @@ public final class ReconcilerMessages {
                 .setWaiting(arrival.waiting())
                 .setFailing(arrival.failing())
                 .setComplete(arrival.isComplete())
+                .setTakenBackBy(text(arrival.takenBackBy()))
                 .build();
     }
 

@@ -15,7 +15,7 @@ export const number = (count) => count.toLocaleString('en');
 
 /**
  * Shows a text with the shape and the colour of a state.
- * @param {TargetState | 'STOPPED' | 'PAUSED'} state
+ * @param {TargetState | 'STOPPED' | 'PAUSED' | 'TAKEN-BACK'} state
  * @param {unknown} text
  * @param {string} [title]
  */
@@ -149,11 +149,14 @@ export const arrivalsOf = (all, {id}) =>
  * Shows the progress of a commit in a few words.
  * @param {Arrival} arrival
  */
-export const progress = ({complete, waiting, failing}) =>
-  complete
+export function progress({complete, waiting, failing, taken_back_by}) {
+  if (taken_back_by)
+    return mark('TAKEN-BACK', 'taken back', `Commit ${taken_back_by.slice(0, 12)} has undone this one`);
+  return complete
     ? mark('APPLIED', 'arrived', 'Every target has this commit or a later one, or needs no call for it')
     : html`${waiting > failing ? mark('DUE', `${number(waiting - failing)} waiting`) : nothing}
       ${failing ? mark('FAILED', `${number(failing)} failing`) : nothing}`;
+}
 
 /**
  * Shows the progress of a commit in a list of commits.

@@ -74,6 +74,19 @@ export const warnings = (page) =>
 const meter = (done, all) => html`<progress aria-hidden="true" max=${all || 1} value=${all ? done : 1}></progress>`;
 
 /**
+ * Shows how many targets have a commit, or the commit that took it back.
+ * @param {Arrival} arrival
+ */
+function reach(arrival) {
+  const {targets, waiting, taken_back_by} = arrival;
+  return taken_back_by
+    ? html`${progress(arrival)} <a href=${places.link(`/commit/${taken_back_by}`)}>See the rollback commit</a>`
+    : html`${meter(targets - waiting, targets)}
+        <span class="facts">${number(targets - waiting)} of ${number(targets)} targets have it</span>
+        ${progress(arrival)}`;
+}
+
+/**
  * Shows how far a commit has arrived, for each reconciler whose branch has it.
  * @param {Commit} commit
  */
@@ -82,11 +95,7 @@ export const commitStatus = async (commit) =>
     arrivalsOf(all, commit).map(
       (one) =>
         html`<section class="delivery" aria-label="Status in ${one.reconciler}">
-          <p class="summary">
-            ${reconcilerLink(one.reconciler)} ${meter(one.targets - one.waiting, one.targets)}
-            <span class="facts">${number(one.targets - one.waiting)} of ${number(one.targets)} targets have it</span>
-            ${progress(one)}
-          </p>
+          <p class="summary">${reconcilerLink(one.reconciler)} ${reach(one)}</p>
         </section>`,
     ),
   );

@@ -72,6 +72,7 @@ public final class ReconcilerJson {
         out.name("waiting").value(arrival.waiting());
         out.name("failing").value(arrival.failing());
         out.name("complete").value(arrival.isComplete());
+        text(out, "taken_back_by", arrival.takenBackBy());
     }
 
     /**
