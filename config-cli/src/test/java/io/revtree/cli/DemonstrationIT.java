@@ -63,7 +63,8 @@ class DemonstrationIT {
                         "--field vlan\n300\n",
                         "--store rocksdb:here/store",
                         "demo --page",
-                        "docs/tutorial.md");
+                        "docs/tutorial.md")
+                .doesNotContain("The target was");
     }
 
     @Test

@@ -9,12 +9,10 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.service.TreeService;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.store.StoreException;
+import java.util.stream.Stream;
 
 /** The notes on stderr about commits with a deadline. A closed stderr fails none of them, since a deadline outlives its terminal. */
 final class Notes {
-
-    /** Begins the line of a rollback's message that names a failed target. The sentence about the commit names it too. */
-    private static final String FAILED_TARGET = "The target was ";
 
     private final Terminal terminal;
     private final TreeService service;
@@ -44,19 +42,19 @@ final class Notes {
         throw new CommandFault(DeadlineLines.sentence(status));
     }
 
-    /** Tells the body of the commit that took another back. It lists the values that stay, and the violations that are left. */
+    /**
+     * Tells the lists in the message of a rollback commit: the values that stay, and the violations that are left. A list is a paragraph
+     * with indented lines. The other paragraphs only repeat the sentence about the commit.
+     */
     private void tellRemains(DeadlineStatus status) {
         CommitId result = status.result();
         if (result == null || status.state() != DeadlineStatus.State.TAKEN_BACK) {
             return;
         }
         try {
-            service.at(result.toString())
-                    .commit()
-                    .message()
-                    .lines()
-                    .skip(1)
-                    .filter(line -> !line.isBlank() && !line.startsWith(FAILED_TARGET))
+            Stream.of(service.at(result.toString()).commit().message().split("\n\n", -1))
+                    .filter(paragraph -> paragraph.contains("\n  "))
+                    .flatMap(String::lines)
                     .forEach(line -> terminal.errorLineIfOpen(Text.plain(line)));
         } catch (ConfigException | StoreException e) {
             tell("the message of commit " + result + " lists what stays, but cannot be read: " + reason(e));
