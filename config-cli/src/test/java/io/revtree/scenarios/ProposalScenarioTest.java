@@ -109,7 +109,7 @@ class ProposalScenarioTest extends Scenarios {
     }
 
     @Scenario
-    void everyKindOfWriteCanBeProposedAndRejected() {
+    void everyKindOfWriteIsProposedOnceAndCanBeRejected() {
         door.setRef(BRANCH, "lab", "main");
         commit(SCALE_UP.on("lab"));
         String plain = commit(Write.patch(WEB, "{replicas: 30}").message("plain"));
@@ -121,11 +121,16 @@ class ProposalScenarioTest extends Scenarios {
                 Write.cherryPick("lab"),
                 Write.merge("lab"));
 
-        writes.forEach(write -> door.write(write.message("look").propose()));
+        long id = 0;
+        for (Write write : writes) {
+            door.write(write.message("look").propose());
+            door.write(write.message("look again").propose());
+            id++;
+            assertThat(summaries(false)).containsExactly(id + " open anna main: look");
+            as("ben").reject(id, "not now");
+        }
         assertThat(door.refs(BRANCH)).containsEntry("main", "anna: plain");
-        assertThat(summaries(false)).hasSameSizeAs(writes).allMatch(line -> line.endsWith(" open anna main: look"));
 
-        as("ben").reject(1, "not now");
         JsonObject rejected = door.review(1).getAsJsonObject("proposal");
         assertThat(text(rejected, "ended_by") + ": " + text(rejected, "reason")).isEqualTo("ben: not now");
         assertRefused(Fault.CONFLICT, () -> door.land(1, null), "rejected");

@@ -41,6 +41,16 @@ class SecretsScenarioTest {
     }
 
     @Scenario
+    void anotherValueOfASecretIsNotMistakenForTheProposedOne(Kind kind) {
+        Door anna = stage.door(kind, "anna");
+        anna.write(patch(OLT, "{password: swordfihs}").propose());
+        anna.write(patch(OLT, "{password: swordfish}").propose());
+
+        anna.land(2, Answers.text(anna.review(2).getAsJsonObject("change"), "change_id"));
+        assertThat(stage.door(kind, "ada").reveal(OLT).node().toString()).contains("swordfish");
+    }
+
+    @Scenario
     void aWriterSetsAndSealsSecretsThatOnlyAnAdminReveals(Kind kind) {
         Door anna = stage.door(kind, "anna");
         String key = anna.seal(OLT, "private_key", "line\n");

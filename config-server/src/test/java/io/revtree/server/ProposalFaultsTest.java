@@ -45,11 +45,11 @@ class ProposalFaultsTest {
         return new RootService(root, false).as(caller);
     }
 
-    private static void propose(ConfigRoot root) {
+    private static void propose(ConfigRoot root, int vlan) {
         service(root, "anna")
                 .head(null)
                 .write(
-                        Write.Edits.of(new Edit.Update(DEVICE, new Patch.Assigned(List.of("vlan=100")))),
+                        Write.Edits.of(new Edit.Update(DEVICE, new Patch.Assigned(List.of("vlan=" + vlan)))),
                         new WriteOptions("raise the vlan", false, null, Choices.NONE, 0, null).by(Passage.PROPOSAL));
     }
 
@@ -67,7 +67,7 @@ class ProposalFaultsTest {
         final Proposals sound = service(root, "bob").proposals();
 
         Servers() {
-            propose(root);
+            propose(root, 100);
         }
 
         int vlan() {
@@ -249,7 +249,7 @@ class ProposalFaultsTest {
                 ConfigRoot later = ConfigRoot.builder(servers.shared)
                         .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(2)))
                         .load()) {
-            assertThatThrownBy(() -> propose(dying)).isInstanceOf(StoreException.class);
+            assertThatThrownBy(() -> propose(dying, 101)).isInstanceOf(StoreException.class);
             assertThat(servers.sound.list(true)).hasSize(1);
             assertThat(servers.root.branches()).containsKey("proposals/2");
 

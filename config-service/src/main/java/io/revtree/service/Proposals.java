@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface Proposals {
 
     /**
-     * Opens a proposal.
+     * Opens a proposal, or returns the caller's open one with the same branches and the same deadline.
      *
      * @param branch the branch that has the change
      * @param into the branch that shall get it; null for {@link TreeService#branch()}

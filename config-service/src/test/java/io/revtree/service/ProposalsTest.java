@@ -30,6 +30,7 @@ import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
 import io.revtree.service.request.RequestException.Reason;
 import io.revtree.service.root.RootService;
+import io.revtree.status.Deadline;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.time.Duration;
@@ -431,7 +432,8 @@ class ProposalsTest {
         }
         assertRefused(Reason.MALFORMED, "into itself", () -> anna.propose("main", null, "x", null));
         assertRefused(Reason.UNFIT, "has no commit", () -> anna.propose("empty", null, "x", null));
-        assertRefused(Reason.PROPOSAL_CONFLICT, "proposal 1", () -> anna.propose("work", null, "x", null));
+        Deadline another = new Deadline(Duration.ofMinutes(10), null);
+        assertRefused(Reason.PROPOSAL_CONFLICT, "proposal 1", () -> anna.propose("work", null, "x", another));
         assertRefused(Reason.MALFORMED, "shorten", () -> anna.reject(1, "x".repeat(2_001)));
         assertThatThrownBy(() -> anna.propose("work", "nowhere", "x", null))
                 .isInstanceOf(RevisionNotFoundException.class);

@@ -79,6 +79,34 @@ class ProposedWriteTest {
     }
 
     @Test
+    void aChangeThatIsProposedAgainGetsTheOpenProposal() {
+        Proposal first = write("main", RAISE, PROPOSE).proposal();
+        write("main", set(FREE, "vlan=5"), COMMIT);
+
+        Outcome again = write("main", RAISE, PROPOSE);
+
+        assertThat(again).isEqualTo(Outcome.UNCHANGED.of(requireNonNull(first)));
+        assertThat(network.as("anna").propose("proposals/1", null, "again", null))
+                .isEqualTo(first);
+        assertThat(root.branches()).containsOnlyKeys("main", "proposals/1");
+    }
+
+    @Test
+    void anotherProposerDeadlineOrChangeGetsANewProposal() {
+        WriteOptions withDeadline = PROPOSE.confirming(new Deadline(Duration.ofMinutes(10), null));
+        write("main", RAISE, PROPOSE);
+
+        network.service("bob").head(null).write(RAISE, PROPOSE);
+        write("main", RAISE, withDeadline);
+        write("proposals/1", set(PROTECTED, "vlan=101"), COMMIT);
+        write("main", RAISE, PROPOSE);
+        network.as("anna").reject(4, null);
+        write("main", RAISE, PROPOSE);
+
+        assertThat(network.as("anna").list(false)).map(Proposal::id).containsExactly(5L, 3L, 2L, 1L);
+    }
+
+    @Test
     void aRejectionDeletesTheBranch() {
         write("main", RAISE, PROPOSE);
 
@@ -178,6 +206,9 @@ class ProposedWriteTest {
 
         for (int vlan : List.of(100, 1)) { // without the new base, the second would look like no change
             long id = requireNonNull(apply(exported, vlan, PROPOSE).proposal()).id();
+            assertThat(apply(exported, vlan, PROPOSE).proposal())
+                    .extracting(Proposal::id)
+                    .isEqualTo(id);
             network.approve("cleo", id);
             network.as("bob").land(id, null, 0);
             root.prune(Retention.lastCommits(100));

@@ -57,7 +57,7 @@ public final class ProposeCommand extends ServiceCommand {
         try (TreeConnection tree = openToWrite(author)) {
             Proposal opened =
                     tree.service().proposals().propose(source, into == null ? tree.branch() : into, title, within);
-            landed("proposal " + opened.id() + " was opened");
+            landed("proposal " + opened.id() + " is open");
             out.line(Long.toString(opened.id()));
             note(ProposalLines.opened(opened, this::nextCommand));
         }

@@ -72,7 +72,7 @@ public abstract class CommitCommand extends ServiceCommand {
             names = "--propose",
             description =
                     "Commit on a new branch, open a proposal for it, and print the id of the proposal. The message is"
-                            + " its title, and a deadline begins when it lands.")
+                            + " its title. A deadline begins when it lands, except that apply cannot propose with one.")
     private boolean proposes;
 
     @Option(
@@ -196,8 +196,11 @@ public abstract class CommitCommand extends ServiceCommand {
         Commit commit = outcome.commit();
         Proposal proposal = outcome.proposal();
         if (proposal != null) {
-            landed("proposal " + proposal.id() + " was opened");
+            landed("proposal " + proposal.id() + " is open");
             out.line(Long.toString(proposal.id()));
+            if (commit == null) {
+                note("you have proposed this change already");
+            }
             note(ProposalLines.opened(proposal, this::nextCommand));
         } else if (commit != null) {
             landed("commit " + commit.id() + " was made");

@@ -3,6 +3,7 @@ package io.revtree.service.review;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ContentionException;
@@ -16,6 +17,7 @@ import io.revtree.service.Proposal;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -76,6 +78,10 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                     && each.getProposer().equals(entry.getProposer())
                     && each.getBranch().equals(branch)
                     && each.getInto().equals(into)) {
+                if (isOpenLike(each, entry.build())
+                        && ProposalView.of(root, permit, each).head() != null) {
+                    return shown(each);
+                }
                 throw ProposalView.conflict("your proposal " + each.getId() + " of branch '" + branch
                         + "' is open, and follows that branch; reject it to propose anew");
             }
@@ -89,7 +95,8 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
     }
 
     /**
-     * Makes a write on a new branch, and proposes that. A refused or empty write leaves nothing behind.
+     * Makes a write on a new branch, and proposes that. A refused or empty write leaves nothing behind. If the caller has an
+     * open proposal of the same change, the outcome is unchanged and has that proposal.
      *
      * @param start the commit of the target at which the branch starts
      * @param write makes the write on a branch
@@ -118,6 +125,10 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                             preview.violationCount(),
                             preview.changeId()));
         }
+        Entry same = withSameChange(entry.build(), preview);
+        if (same != null) {
+            return Outcome.UNCHANGED.of(shown(same));
+        }
         ProposalRecords records = root.proposalRecords();
         Entry draft = records.add(entry.setBase(start.toString()).build());
         Outcome outcome = commit(draft, plain(options, false, options.changesMax()), write);
@@ -132,6 +143,34 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
             throw new ContentionException("the write took so long that its proposal was given up; try again");
         }
         return outcome.of(shown(opened));
+    }
+
+    /**
+     * Returns the caller's open proposal that would land a previewed change in the same way; null if there is none. The id of a
+     * preview ignores the secrets that it seals, but that of a merge does not, so another value is never taken for the proposed one.
+     */
+    private @Nullable Entry withSameChange(Entry wanted, Outcome preview) {
+        ChangeId change = preview.changeId();
+        if (change == null || preview.violationCount() > 0) {
+            return null;
+        }
+        CommitOptions options = CommitOptions.standard().author(wanted.getProposer());
+        ReadFilter filter = new ReadFilter(root, permit);
+        return root.proposalRecords().list().stream()
+                .filter(each -> isOpenLike(each, wanted))
+                .map(each -> ProposalView.of(root, permit, each))
+                .filter(view -> view.isAllReadable() && new TrialMerge(root, options, filter, view).makes(change))
+                .map(ProposalView::entry)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether a proposal is open, is the caller's, and has the target and the deadline of a wanted one. */
+    private boolean isOpenLike(Entry entry, Entry wanted) {
+        return entry.getState() == Entry.State.OPEN
+                && Approvers.isProposer(permit.caller(), entry)
+                && entry.getInto().equals(wanted.getInto())
+                && Objects.equals(ProposalView.deadline(entry), ProposalView.deadline(wanted));
     }
 
     /** Creates the branch of a draft, and writes to it. */
@@ -185,7 +224,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";
     }
 
-    /** The proposer knows all of a new proposal, so its change is not read. */
+    /** The proposer knows all of such a proposal, so its change is not read. */
     private Proposal shown(Entry entry) {
         return new ProposalView(permit, entry, null, null, null).proposal();
     }

@@ -150,6 +150,11 @@ final class TrialMerge {
         return Objects.requireNonNull(preview.changeId());
     }
 
+    /** Returns whether the merge has no obstacle, and makes the change with an id. */
+    boolean makes(ChangeId id) {
+        return obstacle == null && id.equals(preview.changeId());
+    }
+
     /** Returns the names of those whose approvals count. */
     List<String> approverNames() {
         return approvers.counting().stream().map(each -> each.getApprover()).toList();
