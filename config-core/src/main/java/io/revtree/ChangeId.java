@@ -28,7 +28,7 @@ public record ChangeId(BlobId blob) {
         if (hex.length() != DIGITS || !hex.chars().allMatch(HexFormat::isHexDigit)) {
             throw new IllegalArgumentException("a change id has " + DIGITS + " hex digits, but this one has "
                     + (hex.length() == DIGITS ? "other" : hex.length())
-                    + " characters; give the whole id that a dry run tells");
+                    + " characters; give the whole id, as a dry run or the review of a proposal shows it");
         }
         return new ChangeId(BlobId.parse(hex));
     }

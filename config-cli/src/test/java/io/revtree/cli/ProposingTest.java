@@ -41,6 +41,10 @@ class ProposingTest {
         assertThat(proposed.out()).isEqualTo("1\n");
         assertThat(proposed.err()).contains("revtree proposals 1");
         ben.runWith("y\n", "approve", "1").fails(2, "--expect", "revtree proposals 1");
+        ben.run("approve", "1", "--expect", "0f6b1c9e47a2").fails(2, "64 hex digits", "revtree proposals PROPOSAL");
+        Result again = anna.run("set", OLT, "vlan=7", "--propose");
+        assertThat(again.out()).isEqualTo("1\n");
+        assertThat(again.err()).contains("proposed this change already");
 
         for (String answer : List.of("", "\n", "n\n", "yes please\n")) {
             assertThat(ben.onTerminal().runWith(answer, "approve", "1").code())

@@ -12,7 +12,7 @@ public final class ExpectOption {
 
     @Option(
             names = "--expect",
-            paramLabel = "ID",
+            paramLabel = "CHANGE",
             converter = Converter.class,
             description =
                     "Commit only the change with this id, which --dry-run tells; otherwise print the change as it would be.")

@@ -22,7 +22,9 @@ public abstract class TreeCommand extends Subcommand {
     @Option(
             names = "--branch",
             paramLabel = "BRANCH",
-            description = "The branch to work on; by default main, or the one that a server serves.")
+            description =
+                    "The branch to work on; by default main, or the one that a server serves. Commands that list or act on existing"
+                            + " reconcilers, waiting commits or proposals consider all branches by default.")
     private @Nullable String branch;
 
     private @Nullable TreeAddress address;

@@ -43,7 +43,8 @@ public final class UnconfirmedCommand extends DeadlineCommand {
     @Option(
             names = "--wait",
             description =
-                    "Wait until COMMIT is decided. The exit code is 0 if it is confirmed, and 1 if it is taken back.")
+                    "Wait until COMMIT is decided, as in --wait 3f9a0c. The exit code is 0 if it is confirmed, and 1 if it"
+                            + " is taken back.")
     private boolean waits;
 
     @Option(names = "--json", description = "Print a JSON object for each commit.")

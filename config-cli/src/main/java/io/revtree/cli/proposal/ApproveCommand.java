@@ -1,7 +1,6 @@
 package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
-import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.Keyboard;
 import io.revtree.cli.format.ProposalLines;
@@ -32,7 +31,7 @@ public final class ApproveCommand extends ProposalCommand {
     @Option(
             names = "--expect",
             paramLabel = "CHANGE",
-            converter = ExpectOption.Converter.class,
+            converter = ProposalCommand.ProposedChange.class,
             description = "The id of the change that you have reviewed, as revtree proposals PROPOSAL prints it.")
     private @Nullable ChangeId expect;
 

@@ -2,7 +2,6 @@ package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
-import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.format.ProposalLines;
@@ -33,7 +32,7 @@ public final class LandCommand extends ProposalCommand {
     @Option(
             names = "--expect",
             paramLabel = "CHANGE",
-            converter = ExpectOption.Converter.class,
+            converter = ProposalCommand.ProposedChange.class,
             description = "Land only the change with this id; otherwise print the change as it would be.")
     private @Nullable ChangeId expect;
 

@@ -1,5 +1,6 @@
 package io.revtree.cli.proposal;
 
+import io.revtree.ChangeId;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
@@ -9,7 +10,9 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.cli.write.RefusalPrinter;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.TypeConversionException;
 
 /** A command about the proposals for all branches, or with {@code --branch} for one. */
 abstract class ProposalCommand extends ServiceCommand {
@@ -45,5 +48,19 @@ abstract class ProposalCommand extends ServiceCommand {
         String advice =
                 "Merge " + proposal.into() + " into the branch " + proposal.branch() + ", or propose the change again";
         return new RefusalPrinter(tree, out, terminal(), advice, conflict -> null, violation -> null);
+    }
+
+    /** Reads the id of a proposal's change. */
+    static final class ProposedChange implements ITypeConverter<ChangeId> {
+
+        @Override
+        public ChangeId convert(String text) {
+            try {
+                return ChangeId.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage()
+                        + ": revtree proposals PROPOSAL prints it in the line that begins with 'change'");
+            }
+        }
     }
 }
