@@ -154,7 +154,7 @@ class PageDailyWorkIT {
     }
 
     @Test
-    void theHistoryIsFilteredByPathAndReason() {
+    void theHistoryIsFilteredByPathAndMessage() {
         for (String key : List.of("rack-1", "rack-2")) {
             root.with(CommitOptions.standard().message("Ticket 12"))
                     .add("/devices", Device.newBuilder().setId(key).build());

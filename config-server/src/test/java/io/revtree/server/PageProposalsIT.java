@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Rectangle;
 
 /** Proposals on the page, between a user who changes a protected path and one who reviews. */
 class PageProposalsIT {
@@ -67,8 +68,10 @@ class PageProposalsIT {
             ben.find("main .item", "<i>Renumber</i>").click();
             assertThat(ben.find(".review .changes").getText()).contains(DEVICE, "vlan", "7", "12");
             ben.find("main", "unless it is confirmed within 10m");
+            Rectangle approve = ben.find("button.main", "Approve").getRect();
             ben.find("button.main", "Approve").click();
-            ben.find("button.main", "Land");
+            assertThat(ben.find("button.main", "Land").getRect().getY())
+                    .isGreaterThan(approve.getY() + approve.getHeight());
 
             anna.find(".approvals", "Ben approved");
             anna.find("button.main", "Land").click();

@@ -194,7 +194,7 @@ function filterForm(page, filter) {
     /></label>`;
   return html`<form class="filter" role="search" aria-label="Filter of commits" @submit=${apply}>
     ${field('Path', 'path', 'The whole tree')} ${field('Author', 'author', 'Part of a name')}
-    ${field('Reason', 'message', 'Part of its text')} ${field('Since', 'since', '7d, 12h, or a day')}
+    ${field('Message', 'message', 'Part of its text')} ${field('Since', 'since', '7d, 12h, or a day')}
     ${field('Until', 'until', '2026-01-31 (UTC)')}
     <button>Filter</button>
     ${Object.values(filter).some(Boolean) ? html`<a href=${places.link('/log')}>Show all</a>` : nothing}

@@ -162,7 +162,7 @@ export async function preview(page, change) {
         ${result ? checkedChanges(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
       </div>
       <div class="decision">
-        <label>Why? <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
+        <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
         ${deadline.view()} ${passageChoice(page, passage, choosePassage)}
         ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}

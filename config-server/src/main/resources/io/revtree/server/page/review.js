@@ -171,9 +171,12 @@ function nextStep(page, route, review) {
       title: `Reject proposal #${proposal.id}`,
       action: 'Reject',
       isDanger: true,
-      content: () => html`<label>Why? <input name="reason" maxlength="200" autocomplete="off" /></label>`,
+      content: () => html`<label>Reason <input name="reason" maxlength="200" autocomplete="off" /></label>`,
       submit: (form) => send('POST', withQuery(`${route}/reject`, {reason: entered(form, 'reason')})).then(page.again),
     });
+  /** @param {string} label */
+  const button = (label) => html`<button class="main" ?disabled=${isUnread} @click=${step}>${label}</button>`;
+  // Land has a place of its own, so that neither a second click nor a second Enter on Approve reaches it.
   return html`${obstacle && !change.conflicts.length ? html`<p class="note">${obstacle}</p>` : nothing}
     ${
       isUnread
@@ -184,13 +187,7 @@ function nextStep(page, route, review) {
         : nothing
     }
     <div class="actions">
-      ${
-        obstacle
-          ? nothing
-          : html`<button class="main" ?disabled=${isUnread} @click=${step}>
-              ${approvals_missing ? 'Approve' : 'Land'}
-            </button>`
-      }
+      ${!obstacle && approvals_missing ? button('Approve') : nothing}
       ${may_reject ? html`<button class="quiet" @click=${reject}>Reject</button>` : nothing}
     </div>
     ${
@@ -201,5 +198,6 @@ function nextStep(page, route, review) {
             ${head ? html`<br />on branch <a href=${places.href('/', '', {branch: proposal.branch})}><bdi>${proposal.branch}</bdi></a>` : nothing}
           </p>`
         : nothing
-    }`;
+    }
+    ${obstacle || approvals_missing ? nothing : html`<div class="actions">${button('Land')}</div>`}`;
 }
