@@ -201,6 +201,7 @@ class TroubleshootingTest {
             provoke("set /devices/olt-01 vlan=7");
             revtree.with("REVTREE_TOKEN", ben);
             provoke("get /devices/olt-01");
+            provoke("export --dir @config --split /devices/*");
 
             revtree.with("REVTREE_TOKEN", anna);
             provoke("gc --server http://127.0.0.1:" + port);
