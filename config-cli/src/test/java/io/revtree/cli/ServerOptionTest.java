@@ -257,7 +257,8 @@ class ServerOptionTest {
 
         String id = "";
         for (String command : commands) {
-            CommandLineRun.Result result = revtree.run(command.replace("ID", id).split(" "));
+            CommandLineRun.Result result =
+                    revtree.run(command.replace("CHANGE", id).split(" "));
             assertThat(result.code()).as("%s: %s", command, result.err()).isZero();
             id = command.contains("--dry-run") ? result.changeId() : id;
         }

@@ -59,7 +59,7 @@ class PartialReaderTest {
     void aFolderIsExportedOnlyIfAllThatItCoversIsReadable(@TempDir Path parent) {
         Path folder = parent.resolve("files");
 
-        anna.run("export", "--dir", folder.toString(), "--split", "/services/*").fails(1, "covers /services/*");
+        anna.run("export", "--dir", folder.toString(), "--split", "/services/*").fails(1, "pattern /services/*");
         assertThat(folder).doesNotExist();
 
         anna.run("export", "--dir", folder.toString(), "--split", API).prints("1 file written, 0 removed, 0 unchanged");
