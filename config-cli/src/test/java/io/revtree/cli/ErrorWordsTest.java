@@ -101,6 +101,8 @@ class ErrorWordsTest {
         for (String command : List.of("get", "log", "rm", "edit")) {
             revtree.run(command, "/devices/otl-1").fails(1, "/devices/otl-1: there is no such node" + match);
         }
+        String port = revtree.file("port.json", "{\"port_no\": 1}").toString();
+        revtree.run("import", port, "/devices/otl-1/ports/1").fails(1, match);
         revtree.run("diff", "main~1", "main", "/devices/otl-1").fails(1, match);
         revtree.run("set", "/devices/otl-1/ports/1", "label=x").fails(1, "there is no node /devices/otl-1", match);
     }
@@ -129,6 +131,7 @@ class ErrorWordsTest {
         revtree.run("diff", "mian~1", "main").fails(1, "; did you mean main?\n");
         revtree.run("merge", "firday").fails(1, "; did you mean friday?\n");
         revtree.run("branch", "next", "firday").fails(1, "; did you mean friday?\n");
+        revtree.run("watch", "/**", "--from", "firday").fails(1, "; did you mean friday?\n");
         revtree.run("show", "HEAD").fails(1, "; did you mean main?\n");
         revtree.run("show", "other").fails(1, "hex digits\n");
     }

@@ -2,9 +2,7 @@ package io.revtree.cli.command;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
-import io.revtree.RevisionNotFoundException;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.json.Misspelling;
 import io.revtree.service.Page;
@@ -22,72 +20,49 @@ import org.jspecify.annotations.Nullable;
  * Adds "did you mean" to the error for a mistyped key, branch or tag. The library does not, because programs catch these errors in
  * their normal flow. The candidates come from ordinary requests of the caller, so a suggestion shows nothing that rights hide.
  */
-public final class NearMatches {
+final class NearMatches {
 
     private static final int CANDIDATES_MAX = 2_000;
 
     /** The keys that are worth comparing. Each very short key or number is near many others, and long keys are costly. */
     private static final Pattern COMPARED_KEY = Pattern.compile("(?!-?\\d+$).{3,100}");
 
+    /** Finds the name in the message, which is all that the error of a server tells about it. */
     private static final Pattern UNKNOWN_REVISION = Pattern.compile("'(.+)' is not a branch, a tag or a commit id.*");
 
     private NearMatches() {}
 
     /**
-     * Runs requests, and adds a near match to their error.
+     * Returns the error of a command with a near match in its message, or the same error if there is no match.
      *
-     * @param tree the tree that gets the requests
-     * @param revision the state in which they look for nodes; null for the head
-     * @param requests makes the requests
+     * @param fault the error about a missing node or revision
+     * @param reader opens the tree for the search, because the command has closed it
+     * @param revision the state in which the command has looked for nodes; null for the head
      */
-    public static void run(TreeConnection tree, @Nullable String revision, Runnable requests) {
-        try {
-            requests.run();
-        } catch (NodeNotFoundException | RevisionNotFoundException e) {
-            throw withMatch(e, tree, revision);
-        }
-    }
-
-    /**
-     * Runs requests on the head, and adds a near match to their error.
-     *
-     * @param <T> the type of the result
-     * @param tree the tree that gets the requests
-     * @param requests makes the requests
-     * @return their result
-     */
-    public static <T> T get(TreeConnection tree, Supplier<T> requests) {
-        try {
-            return requests.get();
-        } catch (NodeNotFoundException | RevisionNotFoundException e) {
-            throw withMatch(e, tree, null);
-        }
-    }
-
-    private static RuntimeException withMatch(ConfigException fault, TreeConnection tree, @Nullable String revision) {
+    static RuntimeException addedTo(ConfigException fault, Supplier<TreeConnection> reader, @Nullable String revision) {
         String path = fault.path();
         String message = String.valueOf(fault.getMessage());
-        try {
-            String near = path == null ? nearRevision(tree, message) : nearNode(tree.at(revision), path);
+        Matcher unknown = UNKNOWN_REVISION.matcher(message);
+        if (path == null && !unknown.matches()) {
+            return fault;
+        }
+        try (TreeConnection tree = reader.get()) {
+            String near = path == null ? nearRevision(tree, unknown.group(1)) : nearNode(tree.at(revision), path);
             return near == null ? fault : new CommandFault(message + "; did you mean " + near + "?", fault);
         } catch (RuntimeException e) {
             return fault; // The error of the command matters more than that of the search.
         }
     }
 
-    private static @Nullable String nearRevision(TreeConnection tree, String message) {
-        Matcher unknown = UNKNOWN_REVISION.matcher(message);
-        if (!unknown.matches()) {
-            return null;
-        }
-        if (unknown.group(1).equals("HEAD")) {
+    private static @Nullable String nearRevision(TreeConnection tree, String name) {
+        if (name.equals("HEAD")) {
             return tree.branch();
         }
         List<String> names = new ArrayList<>();
         for (RefKind kind : RefKind.values()) {
             names.addAll(tree.service().refs(kind, "", CANDIDATES_MAX).keySet());
         }
-        return Misspelling.nearest(unknown.group(1), names);
+        return Misspelling.nearest(name, names);
     }
 
     /** Returns a sibling of the first child on a path that is missing; null if none has a similar key. */

@@ -1,5 +1,7 @@
 package io.revtree.cli.command;
 
+import io.revtree.NodeNotFoundException;
+import io.revtree.RevisionNotFoundException;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.status.Confirmations;
@@ -45,7 +47,14 @@ public abstract class TreeCommand extends Subcommand {
         } catch (InvalidStoreUrlException e) {
             String message = String.valueOf(e.getMessage());
             throw usage(address instanceof StoreAddress given ? given.asGiven(message) : message);
+        } catch (NodeNotFoundException | RevisionNotFoundException e) {
+            throw NearMatches.addedTo(e, () -> address().open(branch, null, warning -> {}), revisionRead());
         }
+    }
+
+    /** Returns the revision in which the command looks for nodes; null for the head of its branch. */
+    protected @Nullable String revisionRead() {
+        return null;
     }
 
     /** Returns the store or the server that options and variables have chosen. */

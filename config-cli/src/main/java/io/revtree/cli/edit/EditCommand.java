@@ -2,7 +2,6 @@ package io.revtree.cli.edit;
 
 import io.revtree.Schema;
 import io.revtree.Violation;
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
@@ -109,9 +108,8 @@ public final class EditCommand extends CommitCommand {
             WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 0, null);
             Outcome unused = tree.head()
                     .write(nothing, dryRun.waiving(ignoresRules(), false).by(passage()));
-            EditedFile file = resumed == null
-                    ? NearMatches.get(tree, () -> create(Objects.requireNonNull(path), tree))
-                    : resume(resumed, tree.branch());
+            EditedFile file =
+                    resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());
             Schema schema = tree.head().schema();
             if (!schema.secretFields().isEmpty()) {
                 file.lockIf(new PlainSecrets(

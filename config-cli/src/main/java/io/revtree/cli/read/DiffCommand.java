@@ -1,7 +1,6 @@
 package io.revtree.cli.read;
 
 import io.revtree.ConfigChange;
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
@@ -83,7 +82,7 @@ public final class DiffCommand extends ServiceCommand {
             throw usage("give either --json-patch or --unified");
         }
         try (TreeConnection tree = openToRead()) {
-            NearMatches.run(tree, null, () -> print(tree, isPath ? "" : to, below, out));
+            print(tree, isPath ? "" : to, below, out);
         }
     }
 

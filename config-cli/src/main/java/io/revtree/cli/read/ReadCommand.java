@@ -1,7 +1,6 @@
 package io.revtree.cli.read;
 
 import com.google.protobuf.Message;
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
@@ -26,8 +25,13 @@ abstract class ReadCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         try (TreeConnection tree = open()) {
-            NearMatches.run(tree, at, () -> read(tree, state(tree), out));
+            read(tree, state(tree), out);
         }
+    }
+
+    @Override
+    protected final @Nullable String revisionRead() {
+        return at;
     }
 
     /** Returns the state to read. */

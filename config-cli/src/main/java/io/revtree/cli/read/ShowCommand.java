@@ -2,7 +2,6 @@ package io.revtree.cli.read;
 
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
@@ -43,8 +42,7 @@ public final class ShowCommand extends ServiceCommand {
     protected void run(Output out) {
         try (TreeConnection tree = openToRead()) {
             Consumer<ConfigChange> printer = style.printer(tree, out);
-            Commit commit = NearMatches.get(
-                    tree, () -> tree.at(rev.isEmpty() ? null : rev).commit());
+            Commit commit = tree.at(rev.isEmpty() ? null : rev).commit();
             out.line("commit " + commit.id());
             commit.parents().forEach(parent -> out.line("parent " + parent));
             if (CommitLines.isHidden(commit)) {

@@ -2,7 +2,6 @@ package io.revtree.cli.refs;
 
 import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
@@ -103,12 +102,7 @@ public final class BranchCommand extends ServiceCommand {
                 throw new CommandFault(
                         "'" + name + "' is a tag, and a branch cannot have the same name; choose another name");
             } else {
-                String created = name;
-                NearMatches.run(
-                        tree,
-                        null,
-                        () -> service.setRef(
-                                RefKind.BRANCH, created, rev == null ? tree.branch() : rev, RefCondition.NONE));
+                service.setRef(RefKind.BRANCH, name, rev == null ? tree.branch() : rev, RefCondition.NONE);
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.revtree.cli.refs;
 
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
@@ -54,12 +53,7 @@ public final class TagCommand extends ServiceCommand {
                 throw new CommandFault(
                         "'" + name + "' is a branch, and a tag cannot have the same name; choose another name");
             } else {
-                String created = name;
-                NearMatches.run(
-                        tree,
-                        null,
-                        () -> service.setRef(
-                                RefKind.TAG, created, rev == null ? tree.branch() : rev, RefCondition.NONE));
+                service.setRef(RefKind.TAG, name, rev == null ? tree.branch() : rev, RefCondition.NONE);
             }
         }
     }

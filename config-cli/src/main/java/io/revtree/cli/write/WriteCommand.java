@@ -1,6 +1,5 @@
 package io.revtree.cli.write;
 
-import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Outcome;
@@ -18,7 +17,7 @@ abstract class WriteCommand extends CommitCommand {
         WriteOptions options = options();
         try (TreeConnection tree = open()) {
             commit(tree, out, () -> {
-                Outcome outcome = NearMatches.get(tree, () -> tree.head().write(request.in(tree), options));
+                Outcome outcome = tree.head().write(request.in(tree), options);
                 explain(outcome);
                 return outcome;
             });
