@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ChangeId;
+import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
@@ -32,6 +33,7 @@ import io.revtree.status.DeadlineStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,34 @@ class ProposedWriteTest {
         assertThat(network.as("anna").propose("proposals/1", null, "again", null))
                 .isEqualTo(first);
         assertThat(root.branches()).containsOnlyKeys("main", "proposals/1");
+    }
+
+    @Test
+    void openProposalsOfOtherNodesCostNoTrialMerge() {
+        AtomicInteger checks = new AtomicInteger();
+        ConfigRoot checked =
+                network.open(ConfigRoot.builder(network.store).check((commit, out) -> checks.incrementAndGet()));
+        TreeService anna = network.service(checked, "anna");
+        anna.head(null).write(RAISE, PROPOSE);
+        int withoutOpenProposal = checks.getAndSet(0);
+
+        anna.head(null).write(set(FREE, "vlan=5"), PROPOSE);
+
+        assertThat(checks.get()).isPositive().isEqualTo(withoutOpenProposal);
+    }
+
+    @Test
+    void aRepeatedChangeIsFoundAlthoughAHookAddsToItAndAPartHasLanded() {
+        network.grants.put(
+                "anna", List.of(new Grant(List.of("/**"), List.of("/**"), List.of(), List.of(), List.of("main"))));
+        root.proxy(THIRD).before(ChangeKind.UPDATE, change -> root.setField("/", "name", "stamped"));
+        Proposal first = write("main", set(FREE, "vlan=5"), PROPOSE).proposal();
+        write("proposals/1", set(THIRD, "vlan=9"), COMMIT);
+        write("main", set(FREE, "vlan=5"), COMMIT);
+
+        Outcome again = write("main", set(THIRD, "vlan=9"), PROPOSE);
+
+        assertThat(again).isEqualTo(Outcome.UNCHANGED.of(requireNonNull(first)));
     }
 
     @Test

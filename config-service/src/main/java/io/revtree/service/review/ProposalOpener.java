@@ -4,6 +4,7 @@ import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ContentionException;
@@ -24,8 +25,10 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.Deadline;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The two ways in which one caller opens a proposal: of an existing branch, and of a write, which gets a branch. Thread-safe. */
@@ -112,7 +115,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         ChangeId expected = options.expect();
         Outcome preview = write.apply(
                 into,
-                plain(options, true, expected == null ? 0 : Integer.MAX_VALUE)
+                plain(options, true, Integer.MAX_VALUE)
                         .confirming(options.deadline())
                         .by(Passage.PROPOSAL));
         if (expected != null && preview.conflicts().isEmpty() && !expected.equals(preview.changeId())) {
@@ -156,9 +159,14 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         }
         CommitOptions options = CommitOptions.standard().author(wanted.getProposer());
         ReadFilter filter = new ReadFilter(root, permit);
+        Set<String> paths =
+                preview.changes().shown().stream().map(ConfigChange::path).collect(Collectors.toSet());
         return root.proposalRecords().list().stream()
                 .filter(each -> isOpenLike(each, wanted))
                 .map(each -> ProposalView.of(root, permit, each))
+                // A trial merge walks the history since the proposal began, which is wasted on a proposal of other
+                // nodes.
+                .filter(view -> paths.isEmpty() || view.changesAnyOf(paths))
                 .filter(view -> view.isAllReadable() && new TrialMerge(root, options, filter, view).makes(change))
                 .map(ProposalView::entry)
                 .findFirst()

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,6 +124,11 @@ record ProposalView(
 
     boolean isAllReadable() {
         return permit.readsAll() || (diff != null && diff.firstChange(Region.ALL, permit.readable()) == null);
+    }
+
+    /** Returns whether the branch changes the node at one of some paths. */
+    boolean changesAnyOf(Set<String> paths) {
+        return diff != null && diff.changes().stream().anyMatch(change -> paths.contains(change.path()));
     }
 
     Proposal proposal() {
