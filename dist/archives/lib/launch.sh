@@ -28,7 +28,8 @@ make_archive() {
     work=$archive.new
     [ ! -d "$work" ] || find "$work" -prune -mtime +0 -exec rm -rf {} +
     mkdir "$work" &&
-        nice "$java" $options -XX:DumpLoadedClassList="$work/classes" -Djava.io.tmpdir="$work" -jar "$jar" demo "$work/demo" &&
+        nice "$java" $options -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList="$work/classes" -Djava.io.tmpdir="$work" \
+            -jar "$jar" demo "$work/demo" &&
         nice "$java" $options -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/jsa" \
             -cp "$jar" &&
         mv -f "$work/jsa" "$archive" &&
@@ -70,7 +71,7 @@ fi
 # The optimizing compiler pays only for commands that can take minutes.
 case ${1:-} in
     get | set | add | edit | rm | ls | find | log | show | diff | blame | tag | branch | undo | restore | revert | cherry-pick | \
-        merge | plan | apply | confirm | rollback | unconfirmed | __complete)
+        merge | plan | apply | confirm | rollback | unconfirmed | demo | __complete)
         options="$options -XX:TieredStopAtLevel=1"
         ;;
 esac
