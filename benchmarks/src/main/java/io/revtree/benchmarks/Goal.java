@@ -226,6 +226,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     SealedImports.goals(),
                     TakenBackCommits.goals(),
                     GrantedCalls.goals(),
+                    OpenProposals.goals(),
                     RedisReconcilers.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),

@@ -9,6 +9,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -122,6 +123,16 @@ final class ReconciledDepot implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the time in which a reader with an empty cache learns how far a commit has arrived. */
+    double arrivalMillis(String revision) {
+        try (KvStore store = KvStores.open(server.url());
+                ConfigRoot reader = ConfigRoot.load(store, Depot.getDefaultInstance())) {
+            Side side = new Side();
+            side.time(1, () -> reader.reconcilers().arrivals(NAME, List.of(revision)));
+            return side.millis();
         }
     }
 

@@ -75,6 +75,12 @@ public class RedisReconcilers extends SideBySide {
         /** The median among many targets, divided by that among a thousand. */
         public double manyToFew;
 
+        /** A new reader's question how far the newest commit has arrived. */
+        public double newArrivalMillis;
+
+        /** The same for a commit from before the history, which is searched for a commit that takes it back. */
+        public double oldArrivalMillis;
+
         /** From connecting to the store until a change that is made after the start has been called. */
         public double restartMillis;
 
@@ -100,6 +106,8 @@ public class RedisReconcilers extends SideBySide {
                 goal("commit to call, 99th percentile", "ms", true, 50, "life", "percentile99Millis"),
                 goal("commit to call, longest", "ms", true, Double.NaN, "life", "longestMillis"),
                 goal("one change among 100000 relative to 1000", "times", true, Double.NaN, "life", "manyToFew"),
+                goal("arrival of the newest commit", "ms", true, Double.NaN, "life", "newArrivalMillis"),
+                goal("arrival of a commit 10000 back", "ms", true, Double.NaN, "life", "oldArrivalMillis"),
                 goal("restart", "ms", true, 5_000, "life", "restartMillis"),
                 goal("restart after a prune", "ms", true, 5_000, "life", "restartAfterPruneMillis"),
                 goal("store after two hours of failures", "MB", true, Double.NaN, "failing", "secondHourMegabytes"),
@@ -138,6 +146,9 @@ public class RedisReconcilers extends SideBySide {
             results.percentile99Millis = amongMany[CHANGES * 99 / 100];
             results.longestMillis = amongMany[CHANGES - 1];
             results.manyToFew = results.medianMillis / amongFew[CHANGES / 2];
+
+            results.newArrivalMillis = many.arrivalMillis("main");
+            results.oldArrivalMillis = many.arrivalMillis("main~" + history);
 
             many.stop();
             results.restartMillis = restartMillis(many);
