@@ -164,8 +164,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         return root.proposalRecords().list().stream()
                 .filter(each -> isOpenLike(each, wanted))
                 .map(each -> ProposalView.of(root, permit, each))
-                // A trial merge walks the history since the proposal began, which is wasted on a proposal of other
-                // nodes.
+                // A trial merge walks history, so proposals of other nodes are ruled out first.
                 .filter(view -> paths.isEmpty() || view.changesAnyOf(paths))
                 .filter(view -> view.isAllReadable() && new TrialMerge(root, options, filter, view).makes(change))
                 .map(ProposalView::entry)
