@@ -4,6 +4,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
+import io.revtree.service.access.AccessPolicy;
 import io.revtree.spring.ConfigChanged;
 import io.revtree.store.KvStore;
 import io.revtree.store.cassandra.CassandraStoreProvider;
@@ -34,7 +35,7 @@ import org.objectweb.asm.Type;
  */
 final class PublicApi {
 
-    /** One class of each module. */
+    /** One class of each module. Those of rules and secrets have no API: they only implement {@link #SPI}. */
     private static final List<Class<?>> MODULES = List.of(
             ConfigRoot.class,
             KvStore.class,
@@ -46,12 +47,19 @@ final class PublicApi {
             RedisStoreProvider.class,
             RocksDbStoreProvider.class,
             Reconciler.class,
+            AccessPolicy.class,
             RevtreeServer.class,
             RevtreeMetrics.class,
             ConfigChanged.class);
 
-    /** The server's inner packages, and the code that protoc generates for it, whose source {@link GrpcServices} holds. */
-    private static final String INTERNAL = "io/revtree/(v1|server/[a-z]+)/.*";
+    /** The service, the server's inner packages, and its generated code, whose source {@link GrpcServices} holds. */
+    private static final String INTERNAL = "io/revtree/(v1|server/[a-z]+|service)/.*";
+
+    /** The only promised classes of {@code config-service}: programs pass them to the builder of the server. */
+    private static final String POLICY = "io/revtree/service/access/(AccessPolicy|Grant|Identity|Protection)[.$].*";
+
+    /** Exported, but documented as free to change. */
+    private static final String SPI = "io.revtree.spi";
 
     private static final String SUFFIX = ".class";
     private static final String MODULE = "module-info.class";
@@ -80,10 +88,10 @@ final class PublicApi {
     /** Returns whether a class file is in a package that is exported to all. Without a module, every package is. */
     private static Predicate<String> exported(byte @Nullable [] module) {
         if (module == null) {
-            return file -> !file.matches(INTERNAL);
+            return file -> !file.matches(INTERNAL) || file.matches(POLICY);
         }
         List<String> packages = ModuleDescriptor.read(ByteBuffer.wrap(module)).exports().stream()
-                .filter(export -> !export.isQualified())
+                .filter(export -> !export.isQualified() && !export.source().equals(SPI))
                 .map(export -> export.source().replace('.', '/'))
                 .toList();
         return file -> packages.contains(file.substring(0, Math.max(0, file.lastIndexOf('/'))));
@@ -118,10 +126,13 @@ final class PublicApi {
             this.module = module;
         }
 
-        /** Returns whether a method returns a hidden class: it is public only to implement a hidden interface. */
+        /** Returns whether a method returns a hidden class: it is public only for a hidden interface or another module. */
         private boolean returnsHidden(String descriptor) {
-            byte[] result = module.get(Type.getReturnType(descriptor).getInternalName() + SUFFIX);
-            return result != null && !isVisible(new ClassReader(result).getAccess());
+            String file = Type.getReturnType(descriptor).getInternalName() + SUFFIX;
+            byte[] result = module.get(file);
+            return result != null
+                    && !(isVisible(new ClassReader(result).getAccess())
+                            && exported(module.get(MODULE)).test(file));
         }
 
         @Override
