@@ -44,7 +44,11 @@ import io.revtree.Schema;
 import io.revtree.Skipped;
 import io.revtree.Verification;
 import io.revtree.store.KvStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,6 +80,25 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
     /** Runs the program on a store without a tree. */
     @Override
     public List<String> apply(KvStore store) {
+        try {
+            Path folder = Files.createTempDirectory("revtree-sample");
+            try {
+                return run(store, folder.resolve("keys"));
+            } finally {
+                try (Stream<Path> files = Files.list(folder)) {
+                    for (Path file : files.toList()) {
+                        Files.delete(file);
+                    }
+                }
+                Files.delete(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs the program on a store without a tree, and leaves the keys of its secrets in a new file. */
+    public List<String> run(KvStore store, Path keyFile) {
         createByAnOlderSchema(store);
         try (ConfigRoot root = open(store, clock)) {
             upgrade(root);
@@ -93,9 +116,11 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
             decide(root);
             lookBack(root);
             observe(store);
+            makeLongHistory(root);
             clean(root, store);
             tellTheHistory(root);
         }
+        new FleetProgram(store, lines).run(keyFile);
         return lines;
     }
 
@@ -462,6 +487,15 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
         }
     }
 
+    /** Makes enough commits for one span of the index of history, on a branch with little content. */
+    private void makeLongHistory(ConfigRoot root) {
+        ConfigBranch branch = root.branch("long", "v1.0~1");
+        for (int i = 1; i <= 256; i++) {
+            branch.put(i == 100 ? "/vlans/1" : "/vlans/2", purpose(i == 100 ? 1 : 2, "step " + i));
+        }
+        tell("in a long history", branch.log("/vlans/1").map(Commit::sequence).toList());
+    }
+
     /**
      * Leaves the traces of a cleaned tree: cuts, an expiring ref far in the future, an expired one, and unreachable
      * objects.
@@ -482,7 +516,9 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
         try (ConfigRoot later = open(store, new SetClock(AHEAD))) {
             later.deleteBranch("dropped later", TEN_YEARS);
             Registration unused = later.pin("main~3", TEN_YEARS);
-            Pruned pruned = later.prune(Retention.lastCommits(5).grace(TEN_YEARS));
+            Pruned pruned = later.prune(Retention.lastCommits(5)
+                    .on("long", Retention.since(LONG_AGO))
+                    .grace(TEN_YEARS));
             tell("pruned", pruned.dropped() + " of " + (pruned.dropped() + pruned.kept()));
         }
         try (ConfigRoot earlier = open(store, new SetClock(LONG_AGO))) {

@@ -1,0 +1,372 @@
+package io.revtree.it.release.program;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
+import io.revtree.FaultKind;
+import io.revtree.FieldPath;
+import io.revtree.FilePatterns;
+import io.revtree.Keyring;
+import io.revtree.LogQuery;
+import io.revtree.MergeChoice;
+import io.revtree.RuleViolationException;
+import io.revtree.Schema;
+import io.revtree.UnexpectedChangeException;
+import io.revtree.Violation;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderStatus;
+import io.revtree.folder.PreparedApply;
+import io.revtree.reconciler.PermanentFailure;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.status.Deadline;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import io.revtree.store.KvStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of {@link SampleProgram} that needs format version 2: rules, secrets, deep merges, folders, reconcilers and
+ * deadlines. It leaves work unfinished, so that later releases can be tested on carrying it on.
+ */
+final class FleetProgram {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration HALF_A_DAY = Duration.ofHours(12);
+    private static final int REFUSED_VLAN = 666;
+
+    /** Begins an hour before the time at which tests open the saved tree, so that its deadlines have not passed. */
+    private final SetClock clock = new SetClock(Instant.parse("2026-06-01T11:00:00Z"));
+
+    private final KvStore store;
+    private final List<String> lines;
+
+    FleetProgram(KvStore store, List<String> lines) {
+        this.store = store;
+        this.lines = lines;
+    }
+
+    /** Runs the program, which creates the key file. */
+    void run(Path keyFile) {
+        tell("format", ConfigRoot.formatVersion(store));
+        Keyring keys = Keyring.generate(keyFile);
+        try (ConfigRoot root = open(keys)) {
+            root.upgradeSchema("switch rules and secrets on");
+            applyFiles(root);
+            addDevices(root);
+            root.tag("first key");
+        }
+        try (ConfigRoot root = open(keys.withNewKey())) {
+            root.upgradeSchema("seal with a new key");
+            export(root);
+            reveal(root);
+            breakRules(root);
+            mergeDeeply(root);
+            expect(root);
+            reconcile(root);
+            findDrift(root);
+            leaveWaiting(root);
+            tell("sound with records", root.verify().isSound());
+        }
+    }
+
+    private ConfigRoot open(Keyring keys) {
+        Schema schema = Schema.builder(Site.getDefaultInstance())
+                .rules()
+                .refersTo("release.Device.profile", "/profiles")
+                .unique("release.Device.address")
+                .deepMerge()
+                .mergeKey("release.Device.routes", "name")
+                .secret("release.Device.password")
+                .sealWith(keys.publicKey())
+                .build();
+        return ConfigRoot.builder(store, schema)
+                .author("bob")
+                .clock(clock)
+                .commitTimeout(PATIENCE)
+                .keyring(keys)
+                .check((commit, out) -> commit.changed("/devices/*").stream()
+                        .filter(node ->
+                                commit.after().get(node.path(), Device.class).getVlan() == 13)
+                        .forEach(node -> out.add(node.path(), "vlan", "reserved", "is reserved")))
+                .load(Site.getDefaultInstance());
+    }
+
+    private void tell(String what, @Nullable Object value) {
+        lines.add(what + ": " + value);
+    }
+
+    /** Leaves an applied folder, and a hotfix that its files lack. */
+    private void applyFiles(ConfigRoot root) {
+        clock.next();
+        apply(root, 1_500);
+        root.setField("/profiles/bronze", "mtu", 1_300);
+        apply(root, 1_600);
+    }
+
+    /** Leaves an export and a later hotfix. A prune would drop an export from before the new key. */
+    private void export(ConfigRoot root) {
+        tell(
+                "exported",
+                root.folders().keepExport("exported", root.head().commit().id(), List.of("/vlans/56")));
+        root.setField("/vlans/56", "purpose", "hotfix");
+        tell("folders", root.folders().list().stream().map(FolderStatus::name).toList());
+        tell(
+                "is a file",
+                FilePatterns.of(root.head().schema(), List.of("/profiles/*")).isFile("/profiles/gold"));
+    }
+
+    private void apply(ConfigRoot root, int silverMtu) {
+        Map<String, Message> files = new TreeMap<>();
+        Map.of("gold", 9_000, "silver", silverMtu, "bronze", 1_400)
+                .forEach((name, mtu) -> files.put(
+                        "/profiles/" + name,
+                        Profile.newBuilder().setName(name).setMtu(mtu).build()));
+        PreparedApply apply = root.prepareApply(
+                new Folder("profiles", List.of("/profiles/*"), null, files),
+                ApplyOptions.STANDARD,
+                conflict -> MergeChoice.THEIRS,
+                done -> {});
+        tell("planned", paths(apply.preview().changes()));
+        tell(
+                "applied",
+                apply.submit().kind() + " on " + apply.report().base() + ", drift "
+                        + paths(apply.report().drift()));
+    }
+
+    private static List<String> paths(List<ConfigChange> changes) {
+        return changes.stream().map(ConfigChange::path).toList();
+    }
+
+    private void addDevices(ConfigRoot root) {
+        clock.next();
+        root.transactVoid(tx -> {
+            tx.message("add the devices");
+            for (int i = 1; i <= 6; i++) {
+                tx.add(
+                        "/devices",
+                        Device.newBuilder()
+                                .setId("d" + i)
+                                .setAddress("192.0.2." + i)
+                                .setProfile(i == 1 ? "gold" : "silver")
+                                .setPassword(i % 4 == 1 ? "password " + i : "")
+                                .setVlan(i)
+                                .addRoutes(Route.newBuilder().setName("east").setMetric(1))
+                                .addRoutes(Route.newBuilder().setName("west").setMetric(1))
+                                .build());
+            }
+        });
+    }
+
+    private void reveal(ConfigRoot root) {
+        clock.next();
+        tell("sealed", root.get("/devices/d1", Device.class).getPassword().startsWith("revtree:sealed:"));
+        tell(
+                "by the first key",
+                root.at("first key").reveal("/devices/d1", Device.class).getPassword());
+        root.setField(
+                "/devices/d1",
+                "password",
+                root.head().seal("/devices/d1", "password", ByteString.copyFromUtf8("Kennwört")));
+        tell(
+                "revealed",
+                root.head().revealed().list("/devices", Device.class).stream()
+                        .map(Device::getPassword)
+                        .toList());
+    }
+
+    private void breakRules(ConfigRoot root) {
+        clock.next();
+        Device good = Device.newBuilder().setId("d7").setAddress("192.0.2.7").build();
+        for (Device.Builder bad : List.of(
+                good.toBuilder().setVlan(5_000),
+                good.toBuilder().setVlan(13),
+                good.toBuilder().setProfile("none"),
+                good.toBuilder().setAddress("192.0.2.1"))) {
+            try {
+                root.add("/devices", bad.build());
+            } catch (RuleViolationException e) {
+                e.violations().forEach(violation -> tell("refused", describe(violation)));
+            }
+        }
+        ConfigBranch lab = root.branch("lab", "main");
+        lab.move("/profiles/gold", "/profiles/platinum");
+        lab.head()
+                .referencesTo("/profiles/platinum")
+                .forEach(reference -> tell("follows", reference.path() + " " + reference.field()));
+        lab.with(CommitOptions.standard().ignoreRules()).setField("/devices/d6", "vlan", 5_000);
+        lab.head().checkRules(violation -> tell("ignored", describe(violation)));
+        tell("ahead", root.divergence("lab", "main").ahead());
+    }
+
+    private static String describe(Violation violation) {
+        return violation.path() + " " + violation.field() + " " + violation.rule() + " " + violation.value();
+    }
+
+    private void mergeDeeply(ConfigRoot root) {
+        clock.next();
+        try (ConfigTransaction west = root.begin()) {
+            Device edited = root.head()
+                    .schema()
+                    .with(west.get("/devices/d6", Device.class), FieldPath.parse("routes[name=west].metric"), 3);
+            west.author("carol").message("prefer the east").update("/devices/d6", edited);
+            root.setField("/devices/d6", "routes[name=east].metric", 2);
+            west.commit();
+        }
+        tell("routes", root.getField("/devices/d6", "routes").json());
+        root.diff("main~2", "main")
+                .forEach(change -> root.head()
+                        .schema()
+                        .leaves(change)
+                        .forEach(leaf -> tell("leaf", leaf.field() + " " + leaf.kind())));
+        root.head()
+                .blame("/devices/d6", FieldPath.parse("routes[name=west].metric"))
+                .forEach(leaf -> tell("set by", leaf.commit().author()));
+        tell(
+                "searched",
+                root.log(LogQuery.ALL.withAuthors("carol").withMessage("east"))
+                        .map(Commit::message)
+                        .toList());
+    }
+
+    private void expect(ConfigRoot root) {
+        clock.next();
+        ChangeId reviewed = Objects.requireNonNull(root.prepare(tx -> tx.setField("/devices/d6", "vlan", 60))
+                .preview()
+                .changeId());
+        ConfigBranch bound = root.with(CommitOptions.standard().expect(reviewed));
+        try {
+            bound.setField("/devices/d6", "vlan", 61);
+        } catch (UnexpectedChangeException e) {
+            tell("unexpected", FaultKind.of(e));
+        }
+        tell(
+                "expected",
+                bound.prepare(tx -> tx.setField("/devices/d6", "vlan", 60))
+                        .submit()
+                        .kind());
+    }
+
+    /** Leaves a commit that its device has confirmed, one that its device has refused, and a failed target. */
+    private void reconcile(ConfigRoot root) {
+        clock.next();
+        Set<String> calls = new ConcurrentSkipListSet<>();
+        try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                .instance("sample")
+                .concurrency(2)
+                .timeout(PATIENCE)
+                .collectGarbage(false)
+                .start(target -> {
+                    Device wanted = target.wanted();
+                    int mtu = target.view()
+                            .get("/profiles/" + wanted.getProfile(), Profile.class)
+                            .getMtu();
+                    calls.add(target.path() + " " + wanted.getVlan() + " " + mtu + " '" + wanted.getPassword() + "'");
+                    if (wanted.getVlan() == REFUSED_VLAN) {
+                        throw new PermanentFailure("the device has no such VLAN");
+                    }
+                })) {
+            await(() -> push.isActive() && root.reconcilers().status("push").hasArrived());
+            commitForDevice(root, "confirmed", 10);
+            commitForDevice(root, "taken back", REFUSED_VLAN);
+            root.setField("/devices/d4", "vlan", REFUSED_VLAN);
+            await(() -> root.reconcilers().status("push").failing() == 1);
+        }
+        calls.forEach(call -> tell("called", call));
+    }
+
+    private void commitForDevice(ConfigRoot root, String tag, int vlan) {
+        String commit = root.with(
+                        CommitOptions.standard().message("to be " + tag).deadline(new Deadline(HALF_A_DAY, "push")))
+                .prepare(tx -> tx.setField("/devices/d1", "vlan", vlan))
+                .submit()
+                .commit()
+                .id()
+                .toString();
+        await(() -> root.confirmations().status(commit).hasEnded()
+                && root.reconcilers().status("push").hasArrived());
+        root.tag(tag, commit);
+        tell(
+                tag,
+                root.confirmations().status(commit).state() + " "
+                        + root.refresh().getField("/devices/d1", "vlan").json());
+    }
+
+    /** Leaves a paused reconciler with a target that has drifted, and one that waits for a retry. */
+    private void findDrift(ConfigRoot root) {
+        clock.next();
+        try (Reconciler audit = Reconciler.builder(root, "audit", "/profiles/*", Profile.class)
+                .instance("sample")
+                .backoff(HALF_A_DAY, HALF_A_DAY)
+                .collectGarbage(false)
+                .observe(
+                        Duration.ofMillis(100),
+                        Reconciler.OnDrift.REPORT,
+                        target -> target.path().endsWith("gold") ? "another MTU" : null)
+                .start(target -> {
+                    if (target.path().endsWith("bronze")) {
+                        throw new IOException("no answer");
+                    }
+                })) {
+            await(() -> audit.isActive()
+                    && states(root, "audit")
+                            .equals(List.of(
+                                    TargetStatus.State.RETRYING,
+                                    TargetStatus.State.DRIFTED,
+                                    TargetStatus.State.APPLIED)));
+        }
+        root.reconcilers().pause("audit", "carol");
+        tell("paused", root.reconcilers().status("audit").paused() != null);
+    }
+
+    private static List<TargetStatus.State> states(ConfigRoot root, String reconciler) {
+        return root.reconcilers().targets(reconciler, TargetQuery.ALL).stream()
+                .map(TargetStatus::state)
+                .toList();
+    }
+
+    /** Leaves a removal that no device has seen, and a commit and a merge that wait for confirmation. */
+    private void leaveWaiting(ConfigRoot root) {
+        clock.next();
+        root.remove("/devices/d5");
+        CommitOptions careful = CommitOptions.standard().confirmWithin(HALF_A_DAY);
+        root.with(careful.message("a waiting commit")).setField("/devices/d2", "vlan", 20);
+        tell("extended", root.confirmations().extend(null, Duration.ofHours(1)).deadline());
+        root.branch("rollout", "main~1").setField("/devices/d3", "vlan", 30);
+        clock.next();
+        root.with(careful.message("a waiting merge")).merge("rollout");
+        root.confirmations()
+                .unconfirmed()
+                .forEach(status -> tell("unconfirmed", status.subject() + " " + status.state()));
+        tell("targets", states(root, "push"));
+        tell("unsent", paths(root.reconcilers().unsent("push", "/devices/d2").changes()));
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long began = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - began > PATIENCE.toNanos()) {
+                throw new IllegalStateException("the reconciler has not done its work within " + PATIENCE);
+            }
+            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+        }
+    }
+}
