@@ -59,8 +59,10 @@ final class GrpcScriptClient implements Client {
             Iterator<Message> responses = call(line);
             while ((line.events() == 0 || messages.size() < line.events()) && responses.hasNext()) {
                 Message response = responses.next();
-                // An event with a single field has only a position.
-                if (line.events() == 0 || response.getAllFields().size() > 1) {
+                // An event of the tree with a single field has only a position.
+                if (line.events() == 0
+                        || response.getAllFields().size() > 1
+                        || line.target().startsWith("grpc.health")) {
                     messages.add(json(response));
                 }
             }
@@ -79,7 +81,7 @@ final class GrpcScriptClient implements Client {
     private Iterator<Message> call(ScriptLine line) throws IOException {
         MethodDescriptor method = Objects.requireNonNull(methods.get(line.target()), line.target());
         DynamicMessage.Builder request = DynamicMessage.newBuilder(method.getInputType());
-        JsonFormat.parser().usingTypeRegistry(types).merge(line.body(), request);
+        JsonFormat.parser().usingTypeRegistry(types).merge(line.body().toStringUtf8(), request);
         Metadata headers = new Metadata();
         line.headers()
                 .forEach((name, text) -> headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), text));

@@ -5,13 +5,18 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,24 +41,33 @@ final class HttpScriptClient implements Client {
     public JsonObject send(ScriptLine line) throws IOException, InterruptedException {
         String[] target = line.target().split(" ", 2);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + target[1]))
-                .method(target[0], BodyPublishers.ofString(line.body()));
+                .method(target[0], BodyPublishers.ofByteArray(line.body().toByteArray()));
         if (!line.body().isEmpty()) {
             request.header("Content-Type", "application/" + (target[0].equals("PATCH") ? "merge-patch+json" : "json"));
         }
         line.headers().forEach(request::setHeader);
-        HttpResponse<Stream<String>> response = client.send(request.build(), BodyHandlers.ofLines());
+        HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
 
         JsonObject answer = new JsonObject();
         answer.addProperty("status", response.statusCode());
         HEADERS.forEach(name -> response.headers().firstValue(name).ifPresent(text -> answer.addProperty(name, text)));
-        try (Stream<String> body = response.body()) {
+        // Only revealed secrets promise how they are cached.
+        if (target[1].contains("reveal=true") && response.statusCode() == 200) {
+            response.headers().firstValue("Cache-Control").ifPresent(text -> answer.addProperty("Cache-Control", text));
+        }
+        try (InputStream body = response.body()) {
             answer.add(
                     "body", body(response.headers().firstValue("Content-Type").orElse(""), body, line.events()));
         }
         return answer;
     }
 
-    private static JsonElement body(String type, Stream<String> lines, int events) {
+    private static JsonElement body(String type, InputStream body, int events) throws IOException {
+        if (type.equals("application/octet-stream")) {
+            return new JsonPrimitive(
+                    HexFormat.of().formatHex(events == 0 ? body.readAllBytes() : body.readNBytes(events)));
+        }
+        Stream<String> lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)).lines();
         if (type.startsWith("text/event-stream")) {
             return events(lines.iterator(), events);
         }

@@ -15,7 +15,35 @@ final class JsonComparison {
     /** Stands in a record for a value that must be there, and can be anything. */
     private static final JsonPrimitive ANY = new JsonPrimitive("<any>");
 
+    /** Stands for a sentence for people, whose presence is promised and whose words are not. */
+    private static final JsonPrimitive PROSE = new JsonPrimitive("<prose>");
+
     private JsonComparison() {}
+
+    /** Replaces sentences for people by {@link #PROSE}, at every depth. An empty one stays, since it means none. */
+    static void hideProse(JsonElement json) {
+        if (json instanceof JsonArray array) {
+            array.forEach(JsonComparison::hideProse);
+        } else if (json instanceof JsonObject object) {
+            object.asMap()
+                    .replaceAll((name, value) -> isProse(object, name)
+                                    && value instanceof JsonPrimitive text
+                                    && text.isString()
+                                    && !text.getAsString().isEmpty()
+                            ? PROSE
+                            : value);
+            object.asMap().values().forEach(JsonComparison::hideProse);
+        }
+    }
+
+    private static boolean isProse(JsonObject object, String member) {
+        return switch (member) {
+            case "paused", "problem", "remedy", "why_not_approve", "why_not_land", "why_void" -> true;
+            case "message" -> object.has("rule"); // of a violation, not of a commit
+            case "reason" -> object.has("overdue"); // of a deadline, not of an error
+            default -> false;
+        };
+    }
 
     /** Replaces the values of members by {@link #ANY}, at every depth. */
     static void free(JsonElement json, Set<String> members) {

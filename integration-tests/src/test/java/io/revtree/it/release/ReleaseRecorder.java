@@ -1,22 +1,22 @@
 package io.revtree.it.release;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.nimbusds.jose.JOSEException;
 import io.revtree.ConfigRoot;
 import io.revtree.it.release.program.SampleProgram;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import io.revtree.store.tck.ForwardingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,49 +28,61 @@ class ReleaseRecorder {
 
     private static final Path PROJECT = Path.of(System.getProperty("basedir", "."), "..");
 
+    /** The kinds of refs in {@code docs/format.md}, but for {@code copying}, which no complete tree has. */
+    private static final List<String> REFS = List.of(
+            "meta",
+            "gc",
+            "shallow",
+            "expiring/.+",
+            "heads/main",
+            "heads/.writers-.+",
+            "heads/~history",
+            "heads/~reconciler/.+",
+            "heads/~deadlines",
+            "heads/~folder/.+",
+            "heads/~proposals",
+            "heads/~unknown",
+            "tags/v1.0",
+            "tags/~folder/profiles/[^/]+",
+            "tags/~folder/.+/since",
+            "tags/~folder/.+/export",
+            "tags/~deadline/.+/since",
+            "tags/~deadline/.+/merged",
+            "leases/reconciler/.+",
+            "leases/deadlines");
+
     private final Release release = Release.of(System.getProperty("revtree.it.release", "next"));
 
     @Test
-    void recordTheRelease(@TempDir Path folder) throws IOException, InterruptedException {
+    void recordTheRelease(@TempDir Path folder) throws IOException, InterruptedException, JOSEException {
         release.write("api.jar", PublicApi.ofThisBuild());
         release.writeLines("urls.txt", StoreUrls.ofThisBuild());
         release.write("programs.jar", programs());
-        List<KvStore> stores = new ArrayList<>();
-        TreeBackup.all().forEach(engine -> stores.add(KvStores.open(engine.url(TreeBackup.SAVED))));
-        try (KvStore store = new MirroredStore(stores)) {
-            release.writeLines("program.txt", new SampleProgram().apply(store));
-            leavePendingRefs(store);
-            try (ConfigRoot root = ConfigRoot.load(store)) {
-                release.writeLines("history.txt", TreeRecord.history(root));
-                release.write("contents.zip", Zip.write(TreeRecord.contents(root, store)));
-            }
-        }
-        TreeBackup.all().forEach(engine -> release.write(engine.file(), engine.save()));
-        ServerRecorder.record(release, folder);
+        ServerRecorder.recordCallers(release, folder);
+        recordTree(TreeBackup.all(), folder);
+        ServerRecorder.recordConversations(release, folder);
     }
 
-    /** Leaves a pending tag and a pending branch that expired long ago, as a process does that dies. */
-    private static void leavePendingRefs(KvStore store) {
-        KvStore dying = new ForwardingStore(store) {
-            @Override
-            public boolean compareAndSetRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
-                if (expected != null) {
-                    throw new IllegalStateException("the process dies here");
-                }
-                return super.compareAndSetRef(name, null, next);
+    private void recordTree(List<TreeBackup> engines, Path folder) throws IOException, InterruptedException {
+        List<KvStore> stores = new ArrayList<>();
+        engines.forEach(engine -> stores.add(KvStores.open(engine.url(TreeBackup.SAVED))));
+        try (KvStore store = new MirroredStore(stores)) {
+            Path keys = folder.resolve(Release.KEYS);
+            release.writeLines("program.txt", new SampleProgram().run(store, keys));
+            release.write(Release.KEYS, Files.readAllBytes(keys));
+            Clock earlier = Clock.offset(Release.CLOCK, Duration.ofMinutes(-20));
+            ServerRecorder.propose(release, store, earlier, folder);
+            InterruptedWork.leave(store, earlier);
+            try (ConfigRoot root = release.builder(store, folder).load()) {
+                release.writeLines("history.txt", TreeRecord.history(root));
+                release.writeLines("records.txt", TreeRecord.records(root));
+                release.write("contents.zip", Zip.write(TreeRecord.contents(root, store)));
             }
-        };
-        Clock longAgo = Clock.fixed(Instant.parse("2000-01-01T00:00:00Z"), ZoneOffset.UTC);
-        try (ConfigRoot root = ConfigRoot.builder(dying).clock(longAgo).load()) {
-            for (Runnable half :
-                    List.<Runnable>of(() -> root.tag("half made"), () -> root.branch("half made", "main"))) {
-                try {
-                    half.run();
-                } catch (IllegalStateException e) {
-                    // expected
-                }
-            }
+            List<String> refs = TreeRecord.refs(store);
+            assertThat(REFS).allMatch(kind -> refs.stream().anyMatch(ref -> ref.matches(kind + ": .*")));
+            release.writeLines("refs.txt", refs);
         }
+        engines.forEach(engine -> release.write(engine.file(), engine.save()));
     }
 
     /** Returns the sample program and the smallest store that keeps the contract, with their tests and sources. */

@@ -4,70 +4,82 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
+import io.revtree.Verification;
 import io.revtree.commit.SideBranch;
 import io.revtree.it.release.program.Rack;
 import io.revtree.it.release.program.Site;
 import io.revtree.repository.Settings;
 import io.revtree.repository.TreeOpener;
+import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
+import io.revtree.store.tck.ForwardingStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Opens the saved tree of each release and engine with the classes of this build. */
-@ParameterizedClass(name = "release {0}, {1}")
-@MethodSource("trees")
-@DisplayName("Saved tree of")
+/** Opens the saved tree of each release with the classes of this build, on the engine that needs no server. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@DisplayName("Saved tree")
 class SavedTreeIT {
 
-    @Parameter(0)
-    @SuppressWarnings("NullAway.Init")
-    Release release;
+    List<TreeBackup> engines() {
+        return List.of(new RocksDbBackup());
+    }
 
-    @Parameter(1)
-    @SuppressWarnings("NullAway.Init")
-    TreeBackup engine;
+    Stream<Arguments> trees() {
+        return treesOf(release -> true);
+    }
 
-    static Stream<Arguments> trees() {
+    Stream<Arguments> treesOfVersion1() {
+        return treesOf(release -> !release.isAtLeast("0.3"));
+    }
+
+    Stream<Arguments> treesWithRecords() {
+        return treesOf(release -> release.isAtLeast("0.3"));
+    }
+
+    private Stream<Arguments> treesOf(Predicate<Release> wanted) {
         return Release.all().stream()
-                .flatMap(release -> TreeBackup.all().stream().map(engine -> Arguments.of(release, engine)));
+                .filter(wanted)
+                .flatMap(release -> engines().stream().map(engine -> Arguments.of(release, engine)));
     }
 
-    /** Opens a store with a copy of the tree. */
-    private KvStore open() {
-        String tree = "t" + UUID.randomUUID().toString().replace("-", "");
-        String url = engine.url(tree);
-        engine.load(release.read(engine.file()), tree);
-        return KvStores.open(url);
-    }
-
-    @Test
-    @DisplayName("every branch, tag and commit is there with its content")
-    void aSavedTreeHasItsRecordedContent() throws InvalidProtocolBufferException {
-        try (KvStore store = open();
-                ConfigRoot root = ConfigRoot.load(store)) {
+    @ParameterizedTest(name = "{0}, {1}: every branch, tag and commit is there with its content")
+    @MethodSource("trees")
+    void aSavedTreeHasItsRecordedContent(Release release, TreeBackup engine) throws InvalidProtocolBufferException {
+        try (KvStore store = engine.open(release);
+                ConfigRoot root = ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
             assertThat(TreeRecord.history(root)).isEqualTo(release.readLines("history.txt"));
-            assertContents(root);
+            assertContents(release, root);
             assertThat(root.verify().faults()).isEmpty();
         }
     }
 
-    @Test
-    @DisplayName("it can be edited, merged, pruned and collected, and loses nothing that is kept")
-    void aSavedTreeCanBeEditedMergedPrunedCollectedAndVerified() throws InvalidProtocolBufferException {
+    @ParameterizedTest(
+            name = "{0}, {1}: it can be edited, merged, pruned and collected, and loses nothing that is kept")
+    @MethodSource("trees")
+    void aSavedTreeCanBeEditedMergedPrunedCollectedAndVerified(Release release, TreeBackup engine)
+            throws InvalidProtocolBufferException {
         Rack added = Rack.newBuilder().setId("of a later release").build();
-        try (KvStore store = open()) {
-            try (ConfigRoot root = ConfigRoot.load(store, Site.getDefaultInstance())) {
+        try (KvStore store = engine.open(release)) {
+            try (ConfigRoot root =
+                    ConfigRoot.builder(store).clock(Release.CLOCK).load(Site.getDefaultInstance())) {
                 root.branch("later", "v1.0").add("/racks", added);
                 root.remove("/racks/r1");
                 root.merge("later", "main");
@@ -75,18 +87,19 @@ class SavedTreeIT {
                 root.collectGarbage();
                 assertThat(root.verify().faults()).isEmpty();
             }
-            try (ConfigRoot root = ConfigRoot.load(store)) {
+            try (ConfigRoot root =
+                    ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
                 assertThat(root.exists("/racks/r1")).isFalse();
                 assertThat(root.exists("/racks/of a later release")).isTrue();
-                assertContents(root);
+                assertContents(release, root);
             }
         }
     }
 
-    @Test
-    @DisplayName("it can be upgraded, takes a side branch, and stays whole")
-    void aSavedTreeCanBeUpgraded() throws InvalidProtocolBufferException {
-        try (KvStore store = open()) {
+    @ParameterizedTest(name = "{0}, {1}: it can be upgraded, takes a side branch, and stays whole")
+    @MethodSource("treesOfVersion1")
+    void aSavedTreeCanBeUpgraded(Release release, TreeBackup engine) throws InvalidProtocolBufferException {
+        try (KvStore store = engine.open(release)) {
             assertThat(ConfigRoot.upgrade(store)).isTrue();
             SideBranch side = new SideBranch(
                     new TreeOpener(store, Settings.standard()).load(null), "~records", Rack.getDefaultInstance());
@@ -95,15 +108,87 @@ class SavedTreeIT {
 
             assertThat(ConfigRoot.formatVersion(store)).isEqualTo(2);
             assertThat(store.listRefs("heads/~")).containsKey("heads/~records");
-            try (ConfigRoot root = ConfigRoot.load(store)) {
+            try (ConfigRoot root =
+                    ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
                 assertThat(TreeRecord.history(root)).isEqualTo(release.readLines("history.txt"));
-                assertContents(root);
+                assertContents(release, root);
                 assertThat(root.verify().faults()).isEmpty();
             }
         }
     }
 
-    private void assertContents(ConfigRoot root) throws InvalidProtocolBufferException {
+    @ParameterizedTest(name = "{0}, {1}: its records are whole, and their work can be finished")
+    @MethodSource("treesWithRecords")
+    void savedWorkCanBeFinished(Release release, TreeBackup engine, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        try (KvStore store = engine.open(release)) {
+            assertThat(TreeRecord.refs(store)).isEqualTo(release.readLines("refs.txt"));
+            assertIndexIsUsed(store);
+            finishWork(release, store, folder);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}: a prune and a collection leave all that its records need")
+    @MethodSource("treesWithRecords")
+    void savedWorkCanBeFinishedAfterCleaning(Release release, TreeBackup engine, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        try (KvStore store = engine.open(release)) {
+            try (ConfigRoot root =
+                    ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
+                assertThat(root.prune(Retention.latestAndTagged().grace(Duration.ZERO))
+                                .dropped())
+                        .isPositive();
+                assertThat(root.collectGarbage().dead()).isPositive();
+            }
+            assertThat(store.listRefs("heads/")).containsKey("heads/~unknown");
+            assertThat(store.listRefs("heads/.writers-")).isEmpty();
+            finishWork(release, store, folder);
+        }
+    }
+
+    /** An unreadable index changes no answer, so only the number of reads shows that the saved one is understood. */
+    private static void assertIndexIsUsed(KvStore store) {
+        AtomicInteger objects = new AtomicInteger();
+        KvStore counting = new ForwardingStore(store) {
+            @Override
+            public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
+                objects.addAndGet(ids.size());
+                return super.readBlobs(ids);
+            }
+        };
+        try (ConfigRoot root = ConfigRoot.builder(counting).clock(Release.CLOCK).load()) {
+            assertThat(root.branch("long").log("/vlans/1").map(Commit::sequence))
+                    .containsExactly(101L);
+        }
+        assertThat(objects).as("objects read for a search in 256 commits").hasValueLessThan(256);
+    }
+
+    private static void finishWork(Release release, KvStore store, Path folder)
+            throws IOException, InterruptedException {
+        try (ConfigRoot root = release.builder(store, folder).load(Site.getDefaultInstance())) {
+            assertThat(TreeRecord.records(root)).isEqualTo(release.readLines("records.txt"));
+            SavedWork work = new SavedWork(root);
+            work.assertRulesHold();
+            assertThat(work.reconcile())
+                    .as("calls for the targets that were due")
+                    .containsExactlyInAnyOrder(
+                            "/devices/d2: 2 -> 20", "/devices/d3: 3 -> 30", "/devices/d5: 5 password 5 -> absent");
+            work.rollBackTheCommit();
+            work.confirmTheMerge();
+            work.applyTheFolders();
+            assertThat(work.reconcile())
+                    .as("calls for the rollback, and for the saved read of a profile")
+                    .containsExactlyInAnyOrder("/devices/d2: 20 -> 2", "/devices/d1: 10 Kennwört -> 10 Kennwört");
+            try (ServedRelease server = new ServedRelease(release, store, Release.CLOCK, true, folder)) {
+                work.landTheProposal(server);
+            }
+            Verification verification = root.verify();
+            assertThat(verification.faults()).isEmpty();
+            assertThat(verification.harmless()).isEmpty();
+        }
+    }
+
+    private static void assertContents(Release release, ConfigRoot root) throws InvalidProtocolBufferException {
         for (Map.Entry<String, byte[]> commit :
                 Zip.read(release.read("contents.zip")).entrySet()) {
             Message content = root.at(commit.getKey()).getDeep("/");

@@ -8,24 +8,23 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.metrics.DeadlineMetrics;
+import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
+import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,48 +34,55 @@ import java.util.regex.Pattern;
  */
 final class ServedRelease implements AutoCloseable {
 
-    private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
-    private static final Pattern PLACEHOLDER = Pattern.compile("<(id|transaction|etag|login) ?([^>]*)>");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("<(id|transaction|etag|change|schema|sealed|login) ?([^>]*)>");
     private static final Pattern ETAG = Pattern.compile("\"(?:ETag|etag)\":(\"(?:[^\"\\\\]|\\\\.)*\")");
+    private static final Pattern SENT_BACK = Pattern.compile("\"@?(change|schema|sealed)(?:_id)?\":\"([^\"]+)\"");
 
     private final Release release;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final RevtreeMetrics metrics = new RevtreeMetrics(registry);
-    private final KvStore store;
+    private final KvStore offered = new PredictableStore();
     private final ConfigRoot root;
+    private final ReconcilerMetrics reconcilers;
+    private final DeadlineMetrics deadlines;
     private final RevtreeServer server;
     private final Map<String, String> tokens = new HashMap<>();
 
-    /** The names of new commits by their ids. */
-    private final Map<String, String> names = new LinkedHashMap<>();
+    /** The new commits, in the order in which they appeared. */
+    private final List<Commit> commits = new ArrayList<>();
 
-    private String etag = "";
+    /** The last value of each kind that clients send back, by its placeholder. */
+    private final Map<String, String> received = new HashMap<>();
 
-    ServedRelease(Release release, Path folder) throws IOException {
+    /** Starts the server on a store, which stays open, with or without the release's access file. */
+    ServedRelease(Release release, KvStore store, Clock clock, boolean hasAccessFile, Path folder) throws IOException {
         this.release = release;
         release.readLines("callers.txt").stream()
                 .map(line -> line.split(" ", 2))
                 .forEach(caller -> tokens.put(caller[0], caller[1]));
-        // Only its owner can read a temporary file.
-        Path hashes = Files.write(Files.createTempFile(folder, "tokens", ""), release.read("tokens"));
-        TreeBackup engine = new RocksDbBackup();
-        String tree = UUID.randomUUID().toString();
-        engine.load(release.read(engine.file()), tree);
-        store = KvStores.open(engine.url(tree));
-        root = ConfigRoot.builder(store)
-                .clock(Clock.fixed(NOW, ZoneOffset.UTC))
-                .observer(metrics)
-                .load();
-        server = RevtreeServer.builder(root)
+        root = release.builder(store, folder).clock(clock).observer(metrics).load();
+        reconcilers = new ReconcilerMetrics(root, registry);
+        deadlines = new DeadlineMetrics(root, registry);
+        RevtreeServer.Builder builder = RevtreeServer.builder(root)
                 .port(0)
-                .tokens(new TokenFile(hashes))
-                .metrics(new ServerMetrics(registry))
-                .start();
+                .tokens(new TokenFile(release.privateCopy("tokens", folder)))
+                .store(offered)
+                .metrics(new ServerMetrics(registry));
+        if (hasAccessFile) {
+            builder.access(AccessFile.open(release.folder().resolve("access.yaml"), root));
+        }
+        server = builder.start();
     }
 
-    /** Returns a client of a protocol, which is {@code http} or {@code grpc}. */
-    Client client(String protocol) {
-        return protocol.equals("http")
+    /** Starts the server for a conversation, with the access file if the name of the conversation says so. */
+    static ServedRelease of(Release release, String conversation, KvStore store, Path folder) throws IOException {
+        return new ServedRelease(release, store, Release.CLOCK, conversation.endsWith("-access"), folder);
+    }
+
+    /** Returns a client for a conversation, which is in HTTP unless its name begins with {@code grpc}. */
+    Client client(String conversation) {
+        return !conversation.startsWith("grpc")
                 ? new HttpScriptClient(server.uri())
                 : new GrpcScriptClient(
                         server.uri(),
@@ -98,7 +104,7 @@ final class ServedRelease implements AutoCloseable {
                             case "transaction" ->
                                 root.at(found.group(2)).commit().transactionId().toString();
                             case "login" -> server.loginUri("dora").getRawQuery();
-                            default -> etag;
+                            default -> received.getOrDefault(found.group(1), "");
                         }));
     }
 
@@ -108,17 +114,24 @@ final class ServedRelease implements AutoCloseable {
         String text = client.send(request).toString();
         Matcher tag = ETAG.matcher(text);
         if (tag.find()) {
-            etag = JsonParser.parseString(tag.group(1)).getAsString();
+            received.put("etag", JsonParser.parseString(tag.group(1)).getAsString());
+        }
+        // Only the first: a review also has the change ids of earlier approvals.
+        Matcher value = SENT_BACK.matcher(text);
+        if (value.find()) {
+            received.put(value.group(1), value.group(2));
         }
         for (Commit head : root.branches().values()) {
-            if (!head.time().isBefore(NOW)) {
-                names.putIfAbsent(head.id().toString(), "<commit " + (names.size() + 1) + ">");
+            if (!head.time().isBefore(Release.CLOCK.instant()) && !commits.contains(head)) {
+                commits.add(head);
             }
         }
-        for (Map.Entry<String, String> name : names.entrySet()) {
-            text = text.replace(name.getKey(), name.getValue());
+        for (int i = 0; i < commits.size(); i++) {
+            text = text.replace(commits.get(i).id().toString(), "<commit " + (i + 1) + ">")
+                    .replace(commits.get(i).transactionId().toString(), "<transaction " + (i + 1) + ">");
         }
         JsonElement answer = JsonParser.parseString(text);
+        JsonComparison.hideProse(answer);
         JsonComparison.free(answer, request.free());
         JsonObject exchange = new JsonObject();
         exchange.addProperty("request", line);
@@ -133,11 +146,12 @@ final class ServedRelease implements AutoCloseable {
         for (Meter meter : registry.getMeters()) {
             String name = meter.getId().getName();
             lines.add(name + " " + meter.getId().getType());
-            // Which calls of the store an operation needs is not promised.
+            // Which calls of the store an operation needs is not promised, nor how long a forgotten reconciler has
+            // gauges.
             meter.getId()
                     .getTags()
                     .forEach(tag -> lines.add(name + " " + tag.getKey()
-                            + (tag.getKey().equals("operation") ? "" : "=" + tag.getValue())));
+                            + (tag.getKey().matches("operation|reconciler") ? "" : "=" + tag.getValue())));
         }
         registry.scrape()
                 .lines()
@@ -149,7 +163,9 @@ final class ServedRelease implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        deadlines.close();
+        reconcilers.close();
         root.close();
-        store.close();
+        offered.close();
     }
 }

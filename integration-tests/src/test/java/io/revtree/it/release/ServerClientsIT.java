@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.it.stand.Eventually;
+import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -24,16 +25,21 @@ class ServerClientsIT {
     }
 
     static Stream<Arguments> conversations() {
-        return releases().flatMap(release -> Stream.of(Arguments.of(release, "http"), Arguments.of(release, "grpc")));
+        return releases()
+                .flatMap(release -> (release.isAtLeast("0.3")
+                                ? Stream.of("http", "grpc", "http-access", "grpc-access", "store")
+                                : Stream.of("http", "grpc"))
+                        .map(name -> Arguments.of(release, name)));
     }
 
     @ParameterizedTest(name = "{0}, {1}: the tokens are valid, and answers and metrics have lost nothing")
     @MethodSource("conversations")
-    void aConversationHasItsRecordedAnswersAndMetrics(Release release, String protocol, @TempDir Path folder)
+    void aConversationHasItsRecordedAnswersAndMetrics(Release release, String name, @TempDir Path folder)
             throws IOException, InterruptedException {
-        try (ServedRelease server = new ServedRelease(release, folder);
-                Client client = server.client(protocol)) {
-            for (String line : release.readLines(protocol + ".txt")) {
+        try (KvStore store = new RocksDbBackup().open(release);
+                ServedRelease server = ServedRelease.of(release, name, store, folder);
+                Client client = server.client(name)) {
+            for (String line : release.readLines(name + ".txt")) {
                 JsonObject recorded = JsonParser.parseString(line).getAsJsonObject();
                 String request = recorded.get("request").getAsString();
                 assertThat(JsonComparison.breaks(recorded, server.exchange(client, request)))
@@ -41,7 +47,7 @@ class ServerClientsIT {
                         .isEmpty();
             }
             Eventually.holds("the last request is counted", () -> {
-                assertThat(server.metrics()).containsAll(release.readLines(protocol + "-metrics.txt"));
+                assertThat(server.metrics()).containsAll(release.readLines(name + "-metrics.txt"));
                 return true;
             });
         }

@@ -3,50 +3,121 @@ package io.revtree.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
+import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** Writes the files of a release that hold its server. The tree of the release must be saved already. */
+/** Writes the files of a release that hold its server. */
 final class ServerRecorder {
 
     private static final Path SCRIPTS = Path.of(System.getProperty("basedir", "."), "src/test/resources/release");
 
     private ServerRecorder() {}
 
-    static void record(Release release, Path folder) throws IOException, InterruptedException {
+    /** Writes the files that the server and its clients need to start. */
+    static void recordCallers(Release release, Path folder) throws IOException, JOSEException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        ECKey issuer = new ECKeyGenerator(Curve.P_256).keyID("corp").generate();
         release.writeLines(
                 "callers.txt",
                 List.of(
                         "ann " + tokens.add("ann", Role.WRITE),
                         "rob " + tokens.add("rob", Role.READ),
-                        "ida " + tokens.add("Ida Müller", Role.ADMIN)));
+                        "ida " + tokens.add("Ida Müller", Role.ADMIN),
+                        "tom " + tokens.add("tom", Role.WRITE),
+                        "zoe " + tokens.add("zoe", Role.WRITE),
+                        "gil " + issue(issuer, "gil", "teams", List.of("reviewers")),
+                        "uma " + issue(issuer, "uma", "teams", List.of("guests")),
+                        "job " + issue(issuer, "job", "repository_id", "123")));
         release.write("tokens", Files.readAllBytes(folder.resolve("tokens")));
+        release.writeLines("issuer-keys.json", List.of(new JWKSet(issuer.toPublicJWK()).toString()));
+        release.write("access.yaml", Files.readAllBytes(SCRIPTS.resolve("access.yaml")));
         release.write("services.binpb", GrpcServices.ofThisBuild());
+    }
 
-        for (String protocol : List.of("http", "grpc")) {
-            List<String> script = Files.readAllLines(SCRIPTS.resolve(protocol + ".txt")).stream()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .toList();
-            try (ServedRelease server = new ServedRelease(release, folder);
-                    Client client = server.client(protocol)) {
-                assertThat(protocol.equals("http") ? operations(server, client) : methods())
-                        .as("what %s.txt must ask for", protocol)
-                        .allMatch(pattern -> script.stream().anyMatch(line -> line.matches(pattern + "([/? ].*)?")));
-                List<String> exchanges = new ArrayList<>();
-                for (String line : script) {
-                    exchanges.add(server.exchange(client, line).toString());
-                }
-                release.writeLines(protocol + ".txt", exchanges);
-                release.writeLines(protocol + "-metrics.txt", List.copyOf(server.metrics()));
+    /** Returns a token of the issuer in the access file. The server checks its expiry by the real clock. */
+    private static String issue(ECKey key, String user, String claim, Object value) throws JOSEException {
+        long expiry = Instant.parse("2200-01-01T00:00:00Z").getEpochSecond();
+        JWSObject token = new JWSObject(
+                new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
+                new Payload(Map.of(
+                        "iss", "https://login.invalid", "aud", "revtree", "sub", user, "exp", expiry, claim, value)));
+        token.sign(new ECDSASigner(key));
+        return token.serialize();
+    }
+
+    /** Adds proposals to the tree that will be saved. The library has no API for them. */
+    static void propose(Release release, KvStore store, Clock clock, Path folder)
+            throws IOException, InterruptedException {
+        try (ServedRelease server = new ServedRelease(release, store, clock, true, folder);
+                Client client = server.client("http")) {
+            for (String line : script("proposals")) {
+                JsonObject exchange = server.exchange(client, line);
+                assertThat(exchange.getAsJsonObject("answer").get("status").getAsInt())
+                        .as("%s", exchange)
+                        .isBetween(200, 201);
             }
         }
+    }
+
+    /** Writes the conversations. The tree of the release must be saved already. */
+    static void recordConversations(Release release, Path folder) throws IOException, InterruptedException {
+        try (KvStore store = new RocksDbBackup().open(release);
+                ServedRelease server = ServedRelease.of(release, "store", store, folder);
+                Client client = server.client("http")) {
+            assertAsksFor("http", operations(server, client));
+            assertAsksFor("grpc", methods());
+            record(release, "store", StoreRequests.ofThisBuild(server), folder);
+        }
+        for (String name : List.of("http", "grpc", "http-access", "grpc-access")) {
+            record(release, name, script(name), folder);
+        }
+    }
+
+    private static void record(Release release, String name, List<String> script, Path folder)
+            throws IOException, InterruptedException {
+        try (KvStore store = new RocksDbBackup().open(release);
+                ServedRelease server = ServedRelease.of(release, name, store, folder);
+                Client client = server.client(name)) {
+            List<String> exchanges = new ArrayList<>();
+            for (String line : script) {
+                exchanges.add(server.exchange(client, line).toString());
+            }
+            release.writeLines(name + ".txt", exchanges);
+            release.writeLines(name + "-metrics.txt", List.copyOf(server.metrics()));
+        }
+    }
+
+    private static List<String> script(String name) throws IOException {
+        return Files.readAllLines(SCRIPTS.resolve(name + ".txt")).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
+    }
+
+    private static void assertAsksFor(String name, List<String> patterns) throws IOException {
+        List<String> script = script(name);
+        assertThat(patterns)
+                .as("what %s.txt must ask for", name)
+                .allMatch(pattern -> script.stream().anyMatch(line -> line.matches(pattern + "([/? ].*)?")));
     }
 
     /** Returns a pattern for each operation in the description of the API. */

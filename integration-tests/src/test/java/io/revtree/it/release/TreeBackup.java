@@ -1,6 +1,9 @@
 package io.revtree.it.release;
 
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Saves everything that an engine holds of one tree, and restores it under another name, key by key. It uses the
@@ -37,4 +40,12 @@ interface TreeBackup {
      * @param tree an unused name of letters and digits
      */
     void load(byte[] saved, String tree);
+
+    /** Opens a store with a new copy of the tree that a release saved. */
+    default KvStore open(Release release) {
+        String tree = "t" + UUID.randomUUID().toString().replace("-", "");
+        String url = url(tree);
+        load(release.read(file()), tree);
+        return KvStores.open(url);
+    }
 }
