@@ -310,7 +310,7 @@
 
   <profiles>
     <profile>
-      <!-- A build without tests does not make this jar. -->
+      <!-- A build without tests does not make these jars. -->
       <id>test-issuer</id>
       <activation>
         <property>
@@ -319,6 +319,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.revtree</groupId>
+          <artifactId>config-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.revtree</groupId>
           <artifactId>config-server</artifactId>
