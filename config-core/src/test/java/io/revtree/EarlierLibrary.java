@@ -1,8 +1,10 @@
 package io.revtree;
 
 import io.revtree.store.KvStore;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -10,37 +12,78 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library in the jar of an earlier release, called by reflection. It shares only the interface of stores with this
- * build, so both can work on one store in memory.
+ * An earlier release, run from its {@code revtree.jar} in {@code integration-tests/releases}: as a library that is called by
+ * reflection, or as a {@link #commandLine command line}. It has the third-party libraries of the running test, and no class of this
+ * build. A {@link KvStore} of this build can be an argument of any call, so both can work on one store in memory.
  */
 public final class EarlierLibrary extends URLClassLoader {
 
-    /** System property with the path of the jar. */
-    public static final String PROPERTY = "revtree.it.earlier";
+    private static final Path RELEASES =
+            Path.of(System.getProperty("basedir", "."), "..", "integration-tests", "releases");
 
-    private static final String SHARED = KvStore.class.getPackageName();
+    private static final List<Path> THIRD_PARTY = Arrays.stream(
+                    System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(Path::of)
+            .filter(EarlierLibrary::isThirdParty)
+            .toList();
 
-    public EarlierLibrary() {
-        super(new URL[] {jar()}, ClassLoader.getPlatformClassLoader());
+    /** Loads a release, such as {@code 0.3}. */
+    public EarlierLibrary(String version) {
+        super(classPath(version).map(EarlierLibrary::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
-    private static URL jar() {
-        try {
-            return Path.of(System.getProperty(PROPERTY)).toRealPath().toUri().toURL();
+    /**
+     * Returns the command that runs {@code revtree} of a release in a new JVM. It needs the libraries of {@code config-cli}. The jar has
+     * no protoc, so schemas are given as descriptor sets.
+     */
+    public static List<String> commandLine(String version, String... arguments) {
+        Stream<String> java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath(version).map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                "io.revtree.cli.Main");
+        return Stream.concat(java, Stream.of(arguments)).toList();
+    }
+
+    /** Returns whether an entry of a class path is a jar without files of Revtree. */
+    public static boolean isThirdParty(Path entry) {
+        if (!entry.toString().endsWith(".jar")) {
+            return false;
+        }
+        try (ZipFile jar = new ZipFile(entry.toFile())) {
+            return jar.stream().noneMatch(file -> file.getName().startsWith("io/revtree/"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-        boolean isShared = name.startsWith(SHARED + ".") && name.lastIndexOf('.') == SHARED.length();
-        return isShared ? KvStore.class.getClassLoader().loadClass(name) : super.findClass(name);
+    private static Stream<Path> classPath(String version) {
+        try {
+            Path jar = RELEASES.resolve(version).resolve("revtree.jar").toRealPath();
+            return Stream.concat(Stream.of(jar), THIRD_PARTY.stream());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static URL url(Path jar) {
+        try {
+            return jar.toUri().toURL();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Calls a static method of a class in {@code io.revtree}. */
@@ -64,23 +107,32 @@ public final class EarlierLibrary extends URLClassLoader {
     }
 
     /** Returns the result of a method, or its class for a method without one. */
-    private static Object invoke(Class<?> type, @Nullable Object target, String name, Object[] arguments) {
+    private Object invoke(Class<?> type, @Nullable Object target, String name, Object[] given) {
+        Object[] arguments = Arrays.stream(given)
+                .map(each -> each instanceof KvStore ? new StoreBridge(this).toEarlier(each) : each)
+                .toArray();
         Method method = Arrays.stream(type.getMethods())
                 .filter(each -> each.getName().equals(name) && takes(each, arguments))
                 .findFirst()
                 .orElseThrow();
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(this); // or the release would find the services of this build
         try {
             return Objects.requireNonNullElse(method.invoke(target, arguments), type);
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof RuntimeException fault ? fault : new IllegalStateException(e);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
         }
     }
 
     private static boolean takes(Method method, Object[] arguments) {
+        MethodType boxed =
+                MethodType.methodType(void.class, method.getParameterTypes()).wrap();
         return method.getParameterCount() == arguments.length
                 && IntStream.range(0, arguments.length)
-                        .allMatch(i -> method.getParameterTypes()[i].isInstance(arguments[i]));
+                        .allMatch(i -> boxed.parameterType(i).isInstance(arguments[i]));
     }
 }

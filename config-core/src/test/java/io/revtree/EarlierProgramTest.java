@@ -14,30 +14,32 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library of release 0.2 works on the same store as this one, on trees of both format versions. */
-@EnabledIfSystemProperty(
-        named = EarlierLibrary.PROPERTY,
-        matches = ".+",
-        disabledReason = "needs -D" + EarlierLibrary.PROPERTY + "=JAR, the command line of release 0.2")
 class EarlierProgramTest {
 
     private static final ConfigPath ADAPTERS = ConfigPath.parse("/adapters");
 
-    private final EarlierLibrary earlier = new EarlierLibrary();
+    /** One for all tests, since loading its classes takes longer than most of them. */
+    private static final EarlierLibrary earlier = new EarlierLibrary("0.2");
+
     private final KvStore store = Sample.store();
     private final KvStore other = Sample.store();
     private int records;
 
-    @AfterEach
-    void close() throws IOException {
+    @AfterAll
+    static void closeLibrary() throws IOException {
         earlier.close();
+    }
+
+    @AfterEach
+    void close() {
         store.close();
         other.close();
     }
@@ -66,6 +68,14 @@ class EarlierProgramTest {
         Verification found = ConfigRoot.verify(checked);
         assertThat(found.faults()).isEmpty();
         assertThat(found.harmless()).isEmpty();
+    }
+
+    @Test
+    void itHasNoClassOfThisBuild() throws ClassNotFoundException {
+        assertThat(earlier.loadClass(KvStore.class.getName())).isNotEqualTo(KvStore.class);
+        for (Class<?> later : List.of(SideBranch.class, Sample.class)) {
+            assertThatThrownBy(() -> earlier.loadClass(later.getName())).isInstanceOf(ClassNotFoundException.class);
+        }
     }
 
     @Test

@@ -14,15 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library of release 0.2 had the tree open before its upgrade, and cleans it beside a reconciler. */
-@EnabledIfSystemProperty(
-        named = EarlierLibrary.PROPERTY,
-        matches = ".+",
-        disabledReason = "needs -D" + EarlierLibrary.PROPERTY + "=JAR, the command line of release 0.2")
 class EarlierCollectorIT {
 
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -30,7 +25,7 @@ class EarlierCollectorIT {
     @ParameterizedTest
     @ValueSource(ints = {0, 60})
     void itDestroysNeitherTheRecordsNorTheLease(int graceMinutes) throws Exception {
-        try (EarlierLibrary earlier = new EarlierLibrary();
+        try (EarlierLibrary earlier = new EarlierLibrary("0.2");
                 KvStore store = KvStores.open("memory:" + UUID.randomUUID())) {
             ConfigRoot.builder(store)
                     .formatVersion(1)

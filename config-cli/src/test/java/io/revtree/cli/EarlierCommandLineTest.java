@@ -1,0 +1,123 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.ConfigRoot;
+import io.revtree.EarlierLibrary;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TokenFile;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command line of an earlier release, in a JVM of its own, works with the stores and the server of this build. */
+class EarlierCommandLineTest {
+
+    private static final Path TLS = Path.of(
+                    System.getProperty("basedir", "."), "../config-server/src/test/resources/io/revtree/server/tls")
+            .toAbsolutePath();
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun createTree(int formatVersion) {
+        CommandLineRun revtree = new CommandLineRun(folder);
+        Path schema = revtree.file("network.proto", CommandLineRun.NETWORK_SOURCE);
+        revtree.run("init", "--schema=" + schema, "--root=access.Network", "--format-version=" + formatVersion)
+                .commit();
+        revtree.run("add", "/devices", "id=a", "vlan=5", "-m", "by this build").commit();
+        return revtree;
+    }
+
+    /** Returns the stdout of a command that succeeds. Newer JDKs write warnings about protobuf to stderr. */
+    private String run(String version, Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
+        ProgramRun run = ProgramRun.of(folder, EarlierLibrary.commandLine(version, arguments), environment);
+        assertThat(run.code())
+                .as("%s of %s: %s", arguments[0], version, run.err())
+                .isZero();
+        return run.out();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2, 1", "0.3, 2"})
+    void itSharesAStore(String version, int formatVersion) throws Exception {
+        CommandLineRun revtree = createTree(formatVersion);
+        Map<String, String> environment = Map.of("REVTREE_STORE", "rocksdb:" + revtree.store());
+
+        run(version, environment, "set", "/devices/a", "vlan=6");
+
+        revtree.run("diff", "main~1").prints("~ /devices/a vlan: 5 -> 6");
+        assertThat(revtree.run("verify").code()).isZero();
+    }
+
+    @Test
+    void itRevealsTheSecretsAndKeepsTheRulesOfThisBuild() throws Exception {
+        CommandLineRun revtree = createTree(2);
+        String key = folder.resolve("key").toString();
+        assertThat(revtree.run("keygen", key).code()).isZero();
+        assertThat(revtree.run(
+                                "schema",
+                                "--rules",
+                                "--unique=access.Device.vlan",
+                                "--secret=access.Device.snmp_community",
+                                "--seal-with",
+                                key)
+                        .code())
+                .isZero();
+        revtree.run("set", "/devices/a", "snmp_community=hunter2").commit();
+        Map<String, String> environment =
+                Map.of("REVTREE_STORE", "rocksdb:" + revtree.store(), "REVTREE_KEY_FILE", key);
+
+        assertThat(run("0.3", environment, "get", "/devices/a", "--reveal")).contains("hunter2");
+        ProgramRun refused = ProgramRun.of(
+                folder, EarlierLibrary.commandLine("0.3", "add", "/devices", "id=b", "vlan=5"), environment);
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).contains("violation");
+    }
+
+    /** Release 0.2 has no {@code --server}. */
+    @ParameterizedTest
+    @CsvSource({"0.2, 1, --store, http", "0.3, 2, --store, https", "0.3, 2, --server, http"})
+    void itWorksThroughTheServer(String version, int formatVersion, String option, String scheme) throws Exception {
+        CommandLineRun revtree = createTree(formatVersion);
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        Map<String, String> environment = Map.of(
+                "REVTREE_TOKEN",
+                tokens.add("anna", Role.ADMIN),
+                "CA",
+                TLS.resolve("first.crt").toString());
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+                ConfigRoot root = ConfigRoot.load(store)) {
+            RevtreeServer.Builder builder =
+                    RevtreeServer.builder(root).store(store).tokens(tokens).port(0);
+            String query = option.equals("--store") ? "?token=${env:REVTREE_TOKEN}" : "";
+            if (scheme.equals("https")) {
+                builder.tls(TLS.resolve("first.crt"), TLS.resolve("first.key"));
+                query += "&ca=${env:CA}";
+            }
+            try (RevtreeServer server = builder.start()) {
+                String url = scheme + "://" + server.uri().getAuthority() + query;
+
+                String commit = run(version, environment, "set", "/devices/a", "vlan=6", option, url);
+
+                assertThat(root.refresh().commit().id()).hasToString(commit.strip());
+                if (option.equals("--store")) {
+                    // The collector uses the requests that commits and reads do not.
+                    run(version, environment, "gc", option, url);
+                } else {
+                    assertThat(run(version, environment, "show", "main", option, url))
+                            .contains("/devices/a vlan: 5 -> 6");
+                }
+            }
+            assertThat(root.verify().faults()).isEmpty();
+        }
+    }
+}
