@@ -3,6 +3,8 @@ package io.revtree.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,9 +14,27 @@ class ReleaseRecorder {
     @TempDir
     private Path folder;
 
+    private final EarlierRelease release = EarlierRelease.of(System.getProperty("revtree.it.release", "next"));
+
+    @Test
+    void recordsTheClasses() throws IOException {
+        ReleaseJar.write(System.getProperty("java.class.path"), release.folder().resolve("revtree.jar"));
+    }
+
+    @Test
+    void recordsAWorkspaceAndAScript() throws IOException {
+        Workspace.create(folder.resolve("new"), release);
+        try (WorkspaceScript script = new WorkspaceScript(Workspace.unpack(release, folder.resolve("copy")))) {
+            List<String> lines = new ArrayList<>();
+            for (String line : WorkspaceScript.linesToRecord()) {
+                lines.add(script.run(line).toString());
+            }
+            Files.write(release.folder().resolve("script.txt"), lines);
+        }
+    }
+
     @Test
     void recordsTheCommandLine() throws IOException {
-        EarlierRelease release = EarlierRelease.of(System.getProperty("revtree.it.release", "next"));
         Files.write(
                 release.folder().resolve("commands.txt"),
                 CommandModel.ofThisBuild().entrySet().stream()

@@ -12,7 +12,10 @@ import java.util.stream.IntStream;
 /** The exit codes and the printed JSON of commands on a tree that a release saved. */
 public final class Transcript {
 
-    /** The commands, with spaces between their arguments. */
+    /**
+     * The commands, with spaces between their arguments. None depends on the head of main, which a server moves when it takes back
+     * the overdue commits of the saved tree. {@link WorkspaceScript} has the commands that write, or that print times.
+     */
     static final List<String> COMMANDS = List.of(
             "get /",
             "get /racks --at v1.0",
@@ -21,9 +24,18 @@ public final class Transcript {
             "get /cables/r1,3",
             "get /notes/0",
             "export --at v1.0",
-            "diff main~2 main --json-patch",
-            "watch /** --from main~2 -n 2",
-            "watch /limits --state -n 2",
+            "diff confirmed~1 confirmed --json-patch",
+            "diff confirmed...confirmed~1 --json-patch",
+            "get /devices/d6 --field routes",
+            "get /devices/d6 --field routes[name=west].metric",
+            "get /devices/d6 --field routes[name=none].metric",
+            "find /devices/* routes[*].metric=3",
+            "check --json",
+            "status none --json",
+            "status --timeout 5m",
+            "proposals 999 --json",
+            "unconfirmed none --json",
+            "plan no/such/folder",
             "get /racks/r9 --format json",
             "find /vlans/* purpose=voice",
             "find /racks/*/ports/* label=uplink --at v1.0",

@@ -1,0 +1,187 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
+
+import io.revtree.cli.client.LoginRoutes;
+import io.revtree.cli.credentials.IssuerClient;
+import io.revtree.cli.credentials.Login;
+import io.revtree.cli.credentials.LoginFile;
+import io.revtree.cli.credentials.Tokens;
+import io.revtree.cli.terminal.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A user's folder with a store, and with every kind of file that the command line writes and reads again. A release saves one as
+ * {@code workspace.zip}. No commit in it waits for confirmation, since its deadline would pass.
+ */
+final class Workspace {
+
+    /** The saved login. It is only read, and never sent. */
+    static final Login LOGIN = new Login(
+            new IssuerClient("https://issuer.example", "shell", "ca.crt"),
+            URI.create("https://issuer.example/token"),
+            URI.create("https://issuer.example/revoke"),
+            new Tokens("access", Instant.parse("2026-06-01T12:00:00Z"), "refresh"));
+
+    private static final String FILE = "workspace.zip";
+
+    private final Path folder;
+    private final CommandLineRun revtree;
+
+    private Workspace(Path folder) {
+        this.folder = folder;
+        this.revtree = new CommandLineRun(folder)
+                .with("PATH", Objects.requireNonNull(System.getenv("PATH")))
+                .with("TMPDIR", folder.toString())
+                .with("XDG_CONFIG_HOME", folder.resolve("settings").toString());
+    }
+
+    /** Returns a copy of the workspace that a release saved. */
+    static Workspace unpack(EarlierRelease release, Path folder) throws IOException {
+        Workspace copy = new Workspace(folder);
+        for (Map.Entry<String, byte[]> file :
+                ZipFiles.read(release.folder().resolve(FILE)).entrySet()) {
+            Files.write(copy.privateFile(file.getKey()), file.getValue());
+        }
+        return copy;
+    }
+
+    /** Fills a folder by commands of this build, and saves it for a release. */
+    static void create(Path folder, EarlierRelease release) throws IOException {
+        Workspace workspace = new Workspace(folder);
+        workspace.createTree();
+        workspace.createFiles();
+        SortedMap<String, byte[]> files = ZipFiles.readFolder(folder);
+        files.keySet().removeIf(name -> name.matches(".*/LOG[^/]*")); // RocksDB's logs describe the machine
+        ZipFiles.write(release.folder().resolve(FILE), files);
+    }
+
+    private void createTree() throws IOException {
+        for (String name : List.of("lab.proto", "lab.yaml", "access.yaml", "driver.sh", "observer.sh", "editor.sh")) {
+            Files.writeString(privateFile(name), CommandLineRun.resource("release/" + name));
+        }
+        revtree.file("spare.pub", succeed("keygen ./spare.key").out());
+        succeed("keygen ./lab.key");
+        succeed("init --schema ./lab.proto --root lab.Lab --seal-with ./lab.key -m begin");
+        succeed("import ./lab.yaml -m import");
+        succeed("tag first-key");
+        succeed("rekey --key-file ./lab.key");
+        reconcile(
+                "reconcile push /switches/* --refs --read /dns --key-file ./lab.key --instance first -- ./driver.sh",
+                2);
+        succeed("set /profiles/spare vlan=31 --propose --author anna -m renumber");
+    }
+
+    private void createFiles() throws IOException {
+        succeed("backup ./backup");
+        succeed("schema --descriptor-set ./lab.desc");
+        succeed("schema --dir ./protos");
+
+        // This folder has an applied edit, a hotfix in the tree, and a planned change, addition and removal.
+        succeed("export --dir ./config --split /switches/*");
+        succeed("schema --json-schema --dir ./config");
+        replace("config/switches/a.yaml", "Faro", "Porto");
+        succeed("apply ./config -m relocate");
+        succeed("set /switches/a site=Hotfix");
+        replace("config/switches/a.yaml", "1500", "9000");
+        String sealed = revtree.runWith("from-a-file", "seal", "/switches/c", "password")
+                .succeeds()
+                .out();
+        revtree.file("config/switches/c.yaml", "profile: guest\npassword: " + sealed);
+        Files.delete(folder.resolve("config/switches/b.yaml"));
+        succeed("plan ./config --prune --out ./change.plan");
+
+        // This folder was never applied.
+        succeed("export --dir ./shared --split /profiles/* --format json");
+        replace("shared/profiles/guest.json", "\"vlan\": 20", "\"vlan\": 21");
+
+        keepEdit("/dns", "s/lab.example/kept.example/", "kept.json");
+        keepEdit("/switches/a", "s/revtree:sealed:[^\"]*/from-an-editor/", "locked.json");
+        LoginFile login = loginFile();
+        login.locked(() -> login.write(LOGIN));
+    }
+
+    private void keepEdit(String path, String substitution, String name) throws IOException {
+        useEditor(substitution);
+        String note = succeed("edit " + path + " --dry-run").err();
+        Matcher kept = Pattern.compile("--resume (\\S+)(?: --unlock (\\w+))?").matcher(note);
+        assertThat(kept.find()).as(note).isTrue();
+        Files.move(Path.of(kept.group(1)), folder.resolve(name));
+        if (kept.group(2) != null) {
+            revtree.file(name + ".key", kept.group(2));
+        }
+    }
+
+    private Path privateFile(String name) throws IOException {
+        return Files.setPosixFilePermissions(
+                revtree.file(name, ""),
+                PosixFilePermissions.fromString(name.endsWith(".sh") ? "rwx------" : "rw-------"));
+    }
+
+    private void replace(String name, String old, String replacement) throws IOException {
+        assertThat(read(name)).contains(old);
+        revtree.file(name, read(name).replace(old, replacement));
+    }
+
+    private CommandLineRun.Result succeed(String command) {
+        CommandLineRun.Result result = revtree.run(arguments(command));
+        assertThat(result.code()).as("%s", result).isZero();
+        return result;
+    }
+
+    CommandLineRun revtree() {
+        return revtree;
+    }
+
+    /** Splits a command at its spaces. {@code ./} stands for the workspace, and {@code %20} for a space. */
+    String[] arguments(String command) {
+        return Arrays.stream(command.split(" "))
+                .map(word -> word.replace("%20", " ").replace("./", folder + "/"))
+                .toArray(String[]::new);
+    }
+
+    String read(String name) throws IOException {
+        return Files.readString(folder.resolve(name));
+    }
+
+    /** Lets {@code edit} change its text by a command of {@code sed}. */
+    void useEditor(String substitution) {
+        revtree.with("EDITOR", "'" + folder.resolve("editor.sh") + "' '" + substitution + "'");
+    }
+
+    /** Runs a reconciler until its programs have noted so many calls, and returns these. */
+    List<String> reconcile(String command, int count) throws IOException {
+        Path calls = revtree.file("calls", "");
+        try (RunningCommand running = revtree.start(arguments(command))) {
+            running.await(() -> linesOf(calls).size() >= count);
+        }
+        List<String> noted = Files.readAllLines(calls).subList(0, count);
+        Files.delete(calls);
+        return noted;
+    }
+
+    LoginFile loginFile() {
+        Terminal terminal = new Terminal(
+                InputStream.nullInputStream(),
+                OutputStream.nullOutputStream(),
+                OutputStream.nullOutputStream(),
+                Map.of("XDG_CONFIG_HOME", folder.resolve("settings").toString()));
+        return Objects.requireNonNull(
+                LoginFile.of(new LoginRoutes("https://config.example/revtree").server(), terminal));
+    }
+}

@@ -1,0 +1,4 @@
+rules:
+  - who: ["token:anna"]
+    read: ["/**"]
+    write: ["/switches/a/**"]
