@@ -4,7 +4,10 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.revtree.Keyring;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,13 +26,31 @@ final class ApplicationRun implements AutoCloseable {
     /** The settings of a new application. */
     static final List<String> ARGUMENTS = List.of(
             "--revtree.url=memory:",
-            "--revtree.root-type=io.revtree.examples.access.Network",
+            "--revtree.root-type=io.revtree.spring.release.schema.Office",
             "--revtree.author=inventory",
             "--revtree.follow=false",
             "--revtree.retention.commits=100",
             "--revtree.retention.age=30d",
             "--revtree.retention.grace=2h",
-            "--revtree.retention.interval=3h");
+            "--revtree.retention.interval=3h",
+            "--revtree.format-version=2",
+            "--revtree.keep-deadlines=true",
+            "--revtree.key-file=<key file>",
+            "--revtree.public-key=<public key>",
+            "--revtree.reconcilers.push.branch=main",
+            "--revtree.reconcilers.push.instance=first",
+            "--revtree.reconcilers.push.concurrency=2",
+            "--revtree.reconcilers.push.timeout=90",
+            "--revtree.reconcilers.push.backoff.first=2s",
+            "--revtree.reconcilers.push.backoff.max=1m",
+            "--revtree.reconcilers.push.calls-per-second=500",
+            "--revtree.reconcilers.push.pause-after-failures=7",
+            "--revtree.reconcilers.push.allow-mass-removal=true",
+            "--revtree.reconcilers.push.collect-garbage=false",
+            "--revtree.reconcilers.push.drift.interval=100ms",
+            "--revtree.reconcilers.push.drift.repair=false",
+            "--revtree.reconcilers.idle.enabled=false",
+            "--revtree.reconcilers.idle.sealed=true");
 
     /** The requests to a new application: method, path, and JSON. A PUT sends the last ETag. */
     static final List<String> REQUESTS = List.of(
@@ -44,21 +65,50 @@ final class ApplicationRun implements AutoCloseable {
             "GET /next-change",
             "GET /next-event",
             "GET /tags",
+            "GET /actuator/metrics/revtree.conflicts",
+            "GET /accounts/settings",
+            "POST /accounts {\"name\":\"ann\",\"adapter\":\"olt\",\"password\":\"hunter2\",\"port\":22}",
+            "GET /accounts/next-call",
+            "GET /accounts/next-drift-check",
+            "GET /accounts/ann",
+            "GET /accounts/ann/revealed",
+            "POST /accounts {\"name\":\"root\",\"adapter\":\"none\",\"port\":70000}",
+            "POST /accounts/unexpected {\"name\":\"eve\"}",
+            "DELETE /accounts/ann",
+            "POST /trials {\"name\":\"bob\"}",
+            "GET /accounts/next-call",
+            "GET /trials",
+            "POST /trials/main/rollback",
+            "GET /accounts/next-call",
+            "POST /trials/main~1/confirm",
+            "POST /trials/main/confirm",
+            "POST /trials {\"name\":\"cem\"}",
+            "POST /trials/main/confirm",
             "GET /actuator/health/revtree",
-            "GET /actuator/metrics/revtree.conflicts");
+            "GET /accounts/metrics");
 
     /** Members whose values are not promised: sentences for people, random ids, and figures that depend on threads. */
-    private static final Set<String> FREE = Set.of("detail", "title", "description", "transactionId", "commitsBehind");
+    private static final Set<String> FREE =
+            Set.of("detail", "title", "description", "transactionId", "commitsBehind", "reason", "left");
 
     private final HttpClient client = HttpClient.newHttpClient();
+
+    /** The address of Boot's own clients for Cassandra and Redis, which must not reach a server at their default ports. */
+    private final ServerSocket noServer = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+
     private final ApplicationJar classes;
     private final ConfigurableApplicationContext context;
     private String etag = "none";
 
-    ApplicationRun(Path jar, List<String> arguments) throws IOException, ClassNotFoundException {
+    ApplicationRun(Path jar, List<String> arguments, Path temporary) throws IOException, ClassNotFoundException {
         classes = new ApplicationJar(jar);
         List<String> all = new ArrayList<>(arguments);
+        Keyring keys = Keyring.generate(temporary.resolve("key"));
+        all.replaceAll(
+                each -> each.replace("<key file>", keys.file().toString()).replace("<public key>", keys.publicKey()));
         all.addAll(List.of(
+                "--spring.cassandra.contact-points=127.0.0.1:" + noServer.getLocalPort(),
+                "--spring.data.redis.url=redis://127.0.0.1:" + noServer.getLocalPort(),
                 "--server.port=0",
                 "--server.address=127.0.0.1",
                 "--management.endpoints.web.exposure.include=health,metrics",
@@ -89,14 +139,17 @@ final class ApplicationRun implements AutoCloseable {
         HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         etag = response.headers().firstValue("ETag").orElse(etag);
         List<String> lines = new ArrayList<>(List.of("status = " + response.statusCode()));
-        flatten("$", JsonParser.parseString(response.body().replaceAll("[0-9a-f]{64}", "<id>")), lines);
+        String body =
+                response.body().replaceAll("revtree:sealed:[^\"]+", "<sealed>").replaceAll("[0-9a-f]{64}", "<id>");
+        flatten("$", JsonParser.parseString(body), lines);
         // Spring itself adds these members to a problem, and not in every version.
         lines.removeIf(value -> value.startsWith("$.type =") || value.startsWith("$.instance ="));
         return lines;
     }
 
     private static void flatten(String place, JsonElement json, List<String> lines) {
-        if (FREE.contains(place.substring(place.lastIndexOf('.') + 1))) {
+        if (FREE.contains(place.substring(place.lastIndexOf('.') + 1))
+                || place.matches(".*violations\\[\\d+]\\.message")) {
             lines.add(place);
         } else if (json instanceof JsonObject object) {
             object.asMap().forEach((name, value) -> flatten(place + "." + name, value, lines));
@@ -114,5 +167,6 @@ final class ApplicationRun implements AutoCloseable {
     public void close() throws IOException {
         context.close();
         classes.close();
+        noServer.close();
     }
 }

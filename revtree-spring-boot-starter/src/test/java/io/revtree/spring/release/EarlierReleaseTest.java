@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,11 +51,11 @@ class EarlierReleaseTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void aCompiledApplicationGivesTheSameAnswers(Path release) throws Exception {
+    void aCompiledApplicationGivesTheSameAnswers(Path release, @TempDir Path temporary) throws Exception {
         JsonObject recorded = JsonParser.parseString(Files.readString(release.resolve("application.json")))
                 .getAsJsonObject();
         try (ApplicationRun run =
-                new ApplicationRun(release.resolve("application.jar"), texts(recorded.get("arguments")))) {
+                new ApplicationRun(release.resolve("application.jar"), texts(recorded.get("arguments")), temporary)) {
             for (JsonElement exchange : recorded.getAsJsonArray("exchanges")) {
                 String request = exchange.getAsJsonObject().get("request").getAsString();
                 assertThat(run.send(request))

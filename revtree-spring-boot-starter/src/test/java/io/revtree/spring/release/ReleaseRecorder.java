@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Records the starter of a release. It runs only on request, as {@code integration-tests/releases/README.md} describes. */
 class ReleaseRecorder {
@@ -20,7 +21,7 @@ class ReleaseRecorder {
     private static final String APPLICATION = "io/revtree/spring/release/application";
 
     @Test
-    void recordsTheStarter() throws Exception {
+    void recordsTheStarter(@TempDir Path temporary) throws Exception {
         Path release = EarlierReleaseTest.RELEASES.resolve(System.getProperty("revtree.it.release", "next"));
         Files.write(Files.createDirectories(release).resolve("properties.txt"), EarlierReleaseTest.properties());
 
@@ -28,11 +29,13 @@ class ReleaseRecorder {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
             add(MODULE.resolve("target/test-classes"), APPLICATION, zip);
             add(MODULE.resolve("src/test/java"), APPLICATION, zip);
+            add(MODULE.resolve("target/test-classes"), "io/revtree/spring/release/schema", zip);
+            add(MODULE.resolve("src/test/proto"), "release", zip);
             add(MODULE.resolve("../examples/target/classes"), "io/revtree/examples/access", zip);
         }
 
         List<Object> exchanges = new ArrayList<>();
-        try (ApplicationRun run = new ApplicationRun(jar, ApplicationRun.ARGUMENTS)) {
+        try (ApplicationRun run = new ApplicationRun(jar, ApplicationRun.ARGUMENTS, temporary)) {
             for (String request : ApplicationRun.REQUESTS) {
                 exchanges.add(new TreeMap<>(Map.of("request", request, "answer", run.send(request))).descendingMap());
             }
