@@ -551,8 +551,7 @@ public final class RevtreeServer implements AutoCloseable {
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");
             threads.setDaemon(true);
-            Server jetty = new Server(threads);
-            jetty.setStopTimeout(stopMillis);
+            Server jetty = new DrainingServer(threads, stopMillis);
 
             HttpConfiguration http = new HttpConfiguration();
             http.setSendServerVersion(false);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients of gRPC that do not read, leave, or send what they should not. */
@@ -124,6 +125,29 @@ class GrpcLimitsTest {
 
         raw.await(frame -> frame.stream() == stream && (frame.type() == RST_STREAM || (frame.flags() & END) != 0));
         assertThat(isAnswered(raw.begin("Get"), GET)).isTrue();
+    }
+
+    /** The client's leaving races with the server's GOAWAY, so the test has many rounds. */
+    @Test
+    @Tag("ci")
+    void aClientThatLeavesAtThatMomentDoesNotHoldUpTheStop() throws IOException {
+        for (int round = 0; round < 100; round++) {
+            RevtreeServer server = RevtreeServer.builder(network.root)
+                    .withoutLogin("anna")
+                    .port(0)
+                    .stopMillis(600_000)
+                    .start();
+            CompletableFuture<Void> stop;
+            try (Socket socket = new Socket(server.uri().getHost(), server.uri().getPort());
+                    RawHttp2 leaving = new RawHttp2(socket)) {
+                socket.setSoLinger(true, 0);
+                leaving.send(DATA, END, leaving.begin("Get"), GET);
+                leaving.await(frame -> frame.type() == DATA);
+                stop = CompletableFuture.runAsync(server::close);
+            }
+
+            assertThat(stop).as("round %d", round).succeedsWithin(Duration.ofMinutes(1));
+        }
     }
 
     @Test
