@@ -108,6 +108,26 @@ class LongWaitsTest {
     }
 
     @Test
+    void aSuccessorWaitsForTheTimeoutOfACallThatItsPredecessorLeftOpen() throws InterruptedException {
+        simulate(() -> {
+            Store failing = new Store();
+            var unused = push(open(failing, false))
+                    .timeout(Duration.ofSeconds(60))
+                    .start(target -> failing.refusesCommits = true);
+            waitSeconds(1);
+            List<String> calls = new ArrayList<>();
+            Reconciler second = push(open(new Store(), false)).start(target -> calls.add(target.path()));
+
+            waitSeconds(50);
+            assertThat(second.isActive()).isTrue();
+            assertThat(calls).isEmpty();
+
+            waitSeconds(50);
+            assertThat(calls).containsExactly("/profiles/office");
+        });
+    }
+
+    @Test
     void aRunningReconcilerIsNotForgottenWhateverTheClocksSay() throws InterruptedException {
         simulate(() -> {
             var unused = push(open(new Store(), false)).start(target -> {});

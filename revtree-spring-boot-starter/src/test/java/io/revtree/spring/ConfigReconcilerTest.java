@@ -220,6 +220,15 @@ class ConfigReconcilerTest {
     }
 
     @Test
+    void aPropertyMaySpellTheNameOfItsReconcilerWithHyphens() {
+        application
+                .withPropertyValues("site.targets=/devices/*", "revtree.reconcilers.refuse-all.enabled=false")
+                .withBean(RefusingDevices.class)
+                .run(context ->
+                        assertThat(states(context)).isEqualTo(Map.of("refuseAll", Map.of("state", "disabled"))));
+    }
+
+    @Test
     void lazyInitializationStartsTheReconciler() {
         put("a", 1);
         pushing.withInitializer(context ->

@@ -8,12 +8,18 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
-@DisplayName("A power cut after a crash")
+@DisplayName("A power cut")
 class PowerCutTest {
 
     @TempDir
@@ -21,7 +27,7 @@ class PowerCutTest {
 
     @Test
     @DisplayName(
-            "loses no commit that was acknowledged after the crash, even if it shortens the log from before the crash")
+            "loses no commit that was acknowledged after a crash, even if it shortens the log from before the crash")
     void losesNoAcknowledgedCommit() throws Exception {
         Path crashed = folder.resolve("crashed");
         try (KvStore store = KvStores.open("rocksdb:" + folder.resolve("store"))) {
@@ -47,6 +53,29 @@ class PowerCutTest {
                         .hasSize(7);
             }
         }
+    }
+
+    /** A killed process loses no unsynced write, so only RocksDB's own count shows a missing sync. */
+    @ParameterizedTest
+    @CsvSource({"'', 3", "?sync=false, 0"})
+    @DisplayName("finds each commit on the disk, unless the URL switches syncing off")
+    void findsEachCommitSynced(String query, int syncs) throws Exception {
+        try (KvStore store = KvStores.open("rocksdb:" + folder + query)) {
+            int before = syncsOfLog(store);
+
+            publish(store, 1, 3);
+
+            assertThat(syncsOfLog(store) - before).isEqualTo(syncs);
+        }
+    }
+
+    private static int syncsOfLog(KvStore store) throws RocksDBException {
+        RocksDB db =
+                (RocksDB) assertThat(store).extracting("database.handles.db").actual();
+        Matcher count =
+                Pattern.compile("Cumulative WAL: \\d+ writes, (\\d+) syncs").matcher(db.getProperty("rocksdb.dbstats"));
+        assertThat(count.find()).isTrue();
+        return Integer.parseInt(count.group(1));
     }
 
     private static void publish(KvStore store, int from, int to) {
