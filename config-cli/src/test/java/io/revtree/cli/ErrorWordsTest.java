@@ -4,6 +4,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -14,10 +15,12 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that errors give remedies for users of the command line, who never call methods of the library. */
+@Tag("ci")
 class ErrorWordsTest {
 
     @TempDir
@@ -143,7 +146,7 @@ class ErrorWordsTest {
         Path rules = revtree.file("access.yaml", "rules: [{who: 'token:ben', read: [/devices/olt-2, /adapters/*]}]");
         try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
                 ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = RevtreeServer.builder(root)
+                RevtreeServer server = TestServers.builder(root)
                         .port(0)
                         .tokens(tokens)
                         .access(AccessFile.open(rules, root))

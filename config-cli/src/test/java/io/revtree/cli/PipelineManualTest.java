@@ -12,6 +12,7 @@ import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.service.yaml.YamlText;
 import io.revtree.store.KvStore;
@@ -27,12 +28,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the scripts of the manual's workflow with Bash, against a server and a reconciler whose devices refuse the VLAN 666. */
 @Timeout(120)
+@Tag("ci")
 class PipelineManualTest {
 
     private static final String SUBJECT = "--help $(touch injected) \"`touch injected`\"";
@@ -67,7 +70,7 @@ class PipelineManualTest {
         secrets.put("${{ secrets.REVTREE_READ_TOKEN }}", tokens.add("plans", Role.READ));
         String writer = tokens.add("pipeline", Role.WRITE);
         secrets.put("${{ secrets.REVTREE_WRITE_TOKEN }}", writer);
-        server = RevtreeServer.builder(root).tokens(tokens).port(0).start();
+        server = TestServers.builder(root).tokens(tokens).port(0).start();
         push = Reconciler.builder(root, "push", "/devices/*", Device.class).start(target -> {
             int vlan = target.wanted().getVlan();
             if (vlan == 666) {

@@ -6,6 +6,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -30,7 +31,7 @@ class ProposalsManualTest {
 
         try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
                 ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = RevtreeServer.builder(root)
+                RevtreeServer server = TestServers.builder(root)
                         .port(0)
                         .tokens(file)
                         .access(AccessFile.open(revtree.file("access.yaml", blocks[1]), root))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ConfigRoot;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -15,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generates and runs the Python client of the manual. */
+@Tag("ci")
 class PythonClientTest {
 
     private static final Path PAGE = Path.of("../docs/guides/python.md");
@@ -55,7 +58,7 @@ class PythonClientTest {
         try (KvStore store = KvStores.open("rocksdb:" + cli.store());
                 ConfigRoot root = ConfigRoot.load(store);
                 RevtreeServer server =
-                        RevtreeServer.builder(root).tokens(tokens).port(0).start()) {
+                        TestServers.builder(root).tokens(tokens).port(0).start()) {
             String program = between(page, "```python\n", "```")
                     .replace("localhost:7380", server.uri().getAuthority());
             cli.file("client.py", program);

@@ -9,6 +9,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.TargetStatus;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -173,6 +175,7 @@ class ReconcileTest {
     }
 
     @Test
+    @Tag("ci")
     void theScriptOfTheManualWorksBesideAServerOnRocksDb() throws IOException {
         assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
         String manual =
@@ -188,7 +191,7 @@ class ReconcileTest {
         String token = tokens.add("push", Role.ADMIN);
 
         try (RevtreeServer server =
-                RevtreeServer.builder(root).store(store).tokens(tokens).port(0).start()) {
+                TestServers.builder(root).store(store).tokens(tokens).port(0).start()) {
             String url = "http://" + server.uri().getAuthority();
             try (RunningCommand push = cli.start(ShownCommand.arguments(shown.replace("http://localhost:7380", url)
                     .replace("${env:REVTREE_TOKEN}", token)
@@ -364,6 +367,7 @@ class ReconcileTest {
     }
 
     @Test
+    @Tag("ci")
     void theLogsOfAReconcilerAndItsServerHaveNeitherClassNamesNorPolls() throws Exception {
         CommandLineRun small = new CommandLineRun(folder.resolve("small")).initSmall();
         String tokens = folder.resolve("tokens").toString();

@@ -9,6 +9,7 @@ import io.revtree.Violation;
 import io.revtree.Violations;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -41,7 +42,7 @@ final class ServedTree implements AutoCloseable {
                 .branch(branch)
                 .check(ServedTree::checkVlans)
                 .load();
-        server = RevtreeServer.builder(root).tokens(tokens).port(0).start();
+        server = TestServers.builder(root).tokens(tokens).port(0).start();
     }
 
     private static void checkVlans(ProposedCommit commit, Violations out) {

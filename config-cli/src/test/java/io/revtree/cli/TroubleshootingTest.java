@@ -7,6 +7,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Provokes the errors of docs/troubleshooting.md, and compares them with the page. Each line of a fenced block there is a
  * message, in which "…" stands for any text.
  */
+@Tag("ci")
 class TroubleshootingTest {
 
     /** The sources of the messages that need a second process, a browser, a public address, or another class path. */
@@ -183,7 +186,7 @@ class TroubleshootingTest {
 
         try (KvStore store = KvStores.open(storeUrl);
                 ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = RevtreeServer.builder(root)
+                RevtreeServer server = TestServers.builder(root)
                         .port(0)
                         .tokens(tokens)
                         .access(AccessFile.open(revtree.file("access.yaml", ACCESS), root))

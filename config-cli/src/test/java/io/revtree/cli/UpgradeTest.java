@@ -11,6 +11,7 @@ import io.revtree.repository.Settings;
 import io.revtree.repository.TreeOpener;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -65,7 +66,7 @@ class UpgradeTest {
         String admin = tokens.add("anna", Role.ADMIN);
         try (KvStore store = KvStores.open("rocksdb:" + cli.store());
                 ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = RevtreeServer.builder(root)
+                RevtreeServer server = TestServers.builder(root)
                         .store(store)
                         .tokens(tokens)
                         .port(0)

@@ -23,6 +23,7 @@ import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.ServerMetrics;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -150,7 +151,7 @@ final class Tour {
         String token = tokens.add("anna", Role.WRITE);
         String adminToken = tokens.add("ada", Role.ADMIN);
         Library library = new Library(root, evidence);
-        try (RevtreeServer server = RevtreeServer.builder(root)
+        try (RevtreeServer server = TestServers.builder(root)
                         .port(0)
                         .tokens(tokens)
                         .metrics(new ServerMetrics(metrics))

@@ -15,6 +15,7 @@ import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.status.TargetQuery;
@@ -263,7 +264,7 @@ final class Stage implements AutoCloseable {
                 "rita", file.add("rita", Role.READ));
         ConfigRoot.Builder builder = program.apply(ConfigRoot.builder(store));
         ConfigRoot root = (keyFile == null ? builder : builder.keyring(Keyring.read(keyFile))).load();
-        RevtreeServer.Builder settings = RevtreeServer.builder(root).port(0).tokens(file);
+        RevtreeServer.Builder settings = TestServers.builder(root).port(0).tokens(file);
         RevtreeServer server =
                 (policy == null ? settings : settings.access(() -> Objects.requireNonNull(policy))).start();
         URI uri = server.uri();

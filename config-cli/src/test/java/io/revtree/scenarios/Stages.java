@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +17,10 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * Gives the tests of a class their stages, and closes them. That happens in the background, because a server waits a second for
- * idle connections, which the HTTP client of JDK 17 cannot close.
- */
+/** Gives the tests of a class their stages, and closes them. */
 final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
 
     private final List<Stage> open = new ArrayList<>();
-    private final List<CompletableFuture<Void>> closing = new ArrayList<>();
     private @Nullable Path folder;
     private @Nullable Stage sample;
     private @Nullable Stage ruled;
@@ -76,17 +71,15 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
 
     @Override
     public void afterEach(ExtensionContext context) {
-        open.forEach(stage -> closing.add(CompletableFuture.runAsync(stage::close, task -> new Thread(task).start())));
+        open.forEach(Stage::close);
         open.clear();
     }
 
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
-        closing.forEach(CompletableFuture::join);
         Objects.requireNonNull(sample).close();
         Stream.of(ruled, sealed).filter(Objects::nonNull).forEach(Stage::close);
         // Classes with a common base share this extension.
-        closing.clear();
         ruled = null;
         sealed = null;
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(folder))) {

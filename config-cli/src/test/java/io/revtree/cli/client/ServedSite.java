@@ -14,6 +14,7 @@ import com.google.protobuf.Value;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.server.RevtreeServer;
+import io.revtree.server.TestServers;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
@@ -71,7 +72,7 @@ final class ServedSite implements AutoCloseable {
                 .load();
         local = new RootService(root, false).as("anna");
         try {
-            server = settings.apply(RevtreeServer.builder(root).port(0)).start();
+            server = settings.apply(TestServers.builder(root).port(0)).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,6 +12,7 @@ import io.revtree.cli.terminal.Terminal;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.TestIssuer;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -86,7 +87,7 @@ class LoginTest {
 
     private RevtreeServer serve(String audience, UnaryOperator<RevtreeServer.Builder> settings) throws IOException {
         Path access = revtree.file(audience + ".yaml", ACCESS.formatted(issuer.url(), audience));
-        return settings.apply(RevtreeServer.builder(root).access(AccessFile.open(access, root)))
+        return settings.apply(TestServers.builder(root).access(AccessFile.open(access, root)))
                 .start();
     }
 
@@ -200,7 +201,7 @@ class LoginTest {
         try (TestIssuer second = new TestIssuer();
                 RevtreeServer both =
                         serve(TestIssuer.AUDIENCE, builder -> builder.port(0).issuer(second.named("lab")));
-                RevtreeServer plain = RevtreeServer.builder(root)
+                RevtreeServer plain = TestServers.builder(root)
                         .tokens(new TokenFile(folder.resolve("tokens")))
                         .port(0)
                         .start()) {

@@ -1,0 +1,14 @@
+package io.revtree.server;
+
+import io.revtree.ConfigRoot;
+
+/** Servers that stop at once. Others wait a second for idle connections, which the HTTP client of JDK 17 cannot close. */
+public final class TestServers {
+
+    private TestServers() {}
+
+    /** Returns the builder of such a server. */
+    public static RevtreeServer.Builder builder(ConfigRoot root) {
+        return RevtreeServer.builder(root).stopIdleMillis(1);
+    }
+}
