@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FieldPathTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final String CHARACTERS = "ab0.[]\"\\=* \nü\u2028";
 
     @Test
@@ -65,7 +67,7 @@ class FieldPathTest {
 
     @Test
     void everyKeyAndValueIsPrintedSoThatItIsParsed() {
-        for (int seed = 0; seed < 3000; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + 3000; seed++) {
             Random random = new Random(seed);
             FieldPath path = new FieldPath(
                     List.of(new FieldPath.Key(text(random)), new Match("name", text(random)), new Name("a")));
@@ -77,7 +79,7 @@ class FieldPathTest {
     @Test
     void anyTextIsRefusedOrPrintsAsAPathThatStays() {
         int parsed = 0;
-        for (int seed = 0; seed < 20_000; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + 20_000; seed++) {
             String printed;
             try {
                 printed = FieldPath.parse(text(new Random(seed))).toString();

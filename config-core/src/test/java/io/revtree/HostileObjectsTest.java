@@ -25,12 +25,16 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Malformed objects with correct ids, as an attacker with write access to the store could leave them. */
+@Tag("ci")
 class HostileObjectsTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private static final String HEAD = "heads/main";
 
@@ -42,7 +46,7 @@ class HostileObjectsTest {
     private final Map<BlobId, byte[]> objects = new HashMap<>();
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Rounds.of(4));
+        return LongStream.range(FIRST_SEED, FIRST_SEED + Rounds.of(4));
     }
 
     @ParameterizedTest

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A state within a region answers as a real tree does that has only the visible nodes. The model works on plain messages. */
 class RegionPropertiesTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final List<String> PATTERNS = List.of(
             "/",
             "/adapters/*",
@@ -41,7 +43,7 @@ class RegionPropertiesTest {
             "/notes/*");
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("revtree.regions.seeds", 150));
+        return IntStream.range(FIRST_SEED, FIRST_SEED + Integer.getInteger("revtree.regions.seeds", 150));
     }
 
     @ParameterizedTest

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Restoring in containers without keys, where a position can pass from one element to another. */
 class RestoreInListsTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private final KvStore store = Sample.store();
     private final Schema schema = Schema.builder(Region.getDefaultInstance())
             .child(Region.getDescriptor().getFullName() + ".regions")
@@ -169,7 +171,7 @@ class RestoreInListsTest {
     /** The first letter of a name tells the element, whatever edits it had. */
     @Test
     void noOtherElementIsEverLostOrChanged() {
-        for (int seed = 0; seed < 200; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + 200; seed++) {
             Random random = new Random(seed);
             root.put("/", region("", "a", "b", "c"));
             String old = root.head().commit().id().toString();

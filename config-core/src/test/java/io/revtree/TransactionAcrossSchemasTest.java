@@ -8,11 +8,14 @@ import com.google.protobuf.Message;
 import io.revtree.store.KvStore;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random transactions that are open while the schema changes, compared with those of a program that has the newer one. */
 class TransactionAcrossSchemasTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private static final Schema OLDER = schema(false);
     private static final Schema NEWER = schema(true);
@@ -100,8 +103,12 @@ class TransactionAcrossSchemasTest {
         }
     }
 
+    static LongStream seeds() {
+        return LongStream.range(FIRST_SEED, FIRST_SEED + 8);
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void theResultIsThatOfAProgramWithTheNewerSchema(long seed) {
         assertThat(outcome(seed, true)).isEqualTo(outcome(seed, false));
     }

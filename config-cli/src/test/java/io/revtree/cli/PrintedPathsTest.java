@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Tests on random nodes with awkward keys that every printed path can be typed in get, find and set. */
 class PrintedPathsTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final List<String> PIECES =
             List.of("a", "a", "b", ".", "[", "]", "=", "\"", "\\", " ", "*", "+", "0", "ä", "\n", "@type", "null");
 
@@ -35,7 +37,7 @@ class PrintedPathsTest {
 
     @Test
     void everyPrintedPathNamesItsLeafAndNoOther() {
-        for (int seed = 0; seed < Integer.getInteger("revtree.paths.rounds", 40); seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("revtree.paths.rounds", 40); seed++) {
             Message node = codec.read(listener(new Random(seed)).toString(), type);
             String description = "seed " + seed;
             NodeValues.of(SCHEMA, node).forEachLeaf(leaf -> check(node, leaf, description + ": " + leaf.path()));

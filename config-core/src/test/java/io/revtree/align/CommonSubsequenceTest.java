@@ -11,9 +11,11 @@ import org.junit.jupiter.api.Test;
 
 class CommonSubsequenceTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     @Test
     void nearSequencesGetALongestSubsequence() {
-        for (int seed = 0; seed < 2000; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + 2000; seed++) {
             Random random = new Random(seed);
             int kinds = 1 + random.nextInt(6);
             int[] left = random.ints(random.nextInt(25), 0, kinds).toArray();

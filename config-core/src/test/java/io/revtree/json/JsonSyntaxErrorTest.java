@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that text which is not JSON is refused with the position and the reason. */
 class JsonSyntaxErrorTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final JsonCodec CODEC = new JsonCodec(Struct.getDescriptor());
 
     private static void assertRefused(String json, String message) {
@@ -85,7 +87,7 @@ class JsonSyntaxErrorTest {
     void everyDamagedTextIsReadOrRefusedWithItsPosition() {
         String whole = "{\"a\": [1, -2.5e3, \"x\\u00e9\\n\"], \"b\": {\"c\": null, \"d\": true}}";
         String pieces = "{}[]\",:0.-eE\\ \u0000“'/#nt";
-        for (long seed = 0; seed < 5_000; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 5_000; seed++) {
             Random random = new Random(seed);
             StringBuilder text = new StringBuilder(whole);
             for (int times = 1 + random.nextInt(2); times > 0; times--) {

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 
 class LazyMessageTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     @Test
     void damagedAndRepeatedBytesGiveWhatProtobufsParserGives() {
         List<Message> samples = List.of(host(), largeRoute(), packedNumbers());
         int lazy = 0;
-        for (int seed = 0; seed < 450; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + 450; seed++) {
             Random random = new Random(seed);
             Message sample = samples.get(seed % samples.size());
             byte[] bytes = sample.toByteString().concat(sample.toByteString()).toByteArray();

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class TreeSchemaTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final TreeSchema SAMPLE = TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE);
 
     @Test
@@ -83,7 +85,7 @@ class TreeSchemaTest {
     void malformedSchemasAreRefusedAsDamage() {
         byte[] stored = SAMPLE.storedBody();
         int refused = 0;
-        for (int seed = 0; seed < 1000; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + 1000; seed++) {
             Random random = new Random(seed);
             byte[] damaged =
                     random.nextInt(4) == 0 ? Arrays.copyOf(stored, random.nextInt(stored.length)) : stored.clone();

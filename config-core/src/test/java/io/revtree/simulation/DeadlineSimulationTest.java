@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +20,7 @@ class DeadlineSimulationTest {
     private static final int SEEDS_LEAST = 40;
 
     private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(4 * SEEDS_LEAST));
-    private static final long FROM = Long.getLong("revtree.sim.from", 1);
+    private static final long FROM = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
 
     @Test
     void confirmedCommitsStayAndAllOthersAreTakenBackOnceWithoutLosingAChange() throws InterruptedException {
@@ -58,6 +59,7 @@ class DeadlineSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aSeedGivesTheSameRunCallByCall() throws InterruptedException {
         for (long seed = FROM; seed < FROM + Rounds.of(8); seed++) {
             Trace first = new Trace(true);

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,7 +35,7 @@ class SimulationTest {
     private static final Duration TIME_MAX =
             System.getProperty("revtree.sim.seeds") == null ? Duration.ofSeconds(15) : Duration.ofDays(30);
 
-    private static final long FROM = Long.getLong("revtree.sim.from", 1);
+    private static final long FROM = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
     private static final @Nullable Long SEED = Long.getLong("revtree.sim.seed");
     private static final int RUNS_AT_ONCE = Math.min(4, Runtime.getRuntime().availableProcessors());
     private static final int TOLD_MAX = 5;
@@ -113,6 +114,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aSeedGivesTheSameRunCallByCall() throws Exception {
         for (long seed = FROM; seed < FROM + REPLAYED; seed++) {
             Trace first = new Trace(true);
@@ -124,6 +126,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aFailingSeedFailsAgainInTheSameWay() throws Exception {
         SortedMap<Long, AssertionError> broken = firstBroken(BlobLosingStore::new);
         assertThat(broken).isNotEmpty();
@@ -216,27 +219,32 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void writersTakeTurnsInSomeRuns() throws Exception {
         assertThat(firstBroken(TurnWatchingStore::new).values())
                 .anySatisfy(end -> assertThat(end).hasMessage("writers queue"));
     }
 
     @Test
+    @Tag("ci")
     void aStoreWhoseCompareAndSetIsNotAtomicIsFound() throws Exception {
         assertThat(firstBroken(NonAtomicStore::new)).isNotEmpty();
     }
 
     @Test
+    @Tag("ci")
     void aStoreThatLosesBlobsIsFound() throws Exception {
         assertThat(firstBroken(BlobLosingStore::new)).isNotEmpty();
     }
 
     @Test
+    @Tag("ci")
     void aStoreThatDeletesNewBlobsIsFound() throws Exception {
         assertThat(firstBroken(NewBlobDeletingStore::new)).isNotEmpty();
     }
 
     @Test
+    @Tag("ci")
     void aStoreThatRepeatsACompareAndSetIsFound() throws Exception {
         assertThat(firstBroken(RepeatingStore::new)).isNotEmpty();
     }

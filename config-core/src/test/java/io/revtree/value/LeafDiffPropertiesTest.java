@@ -30,11 +30,13 @@ import org.junit.jupiter.api.Test;
 /** The leaves of random changes tell all of the change. Values come from a small set, so that equal and similar elements are common. */
 class LeafDiffPropertiesTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final int TRIES = Integer.getInteger("revtree.leaves.tries", 400);
 
     @Test
     void theOldValueAndTheLeavesGiveTheNewValue() {
-        for (int seed = 0; seed < TRIES; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + TRIES; seed++) {
             Random random = new Random(seed);
             Schema schema = random.nextBoolean() ? SCHEMA : KEYED;
             int names = random.nextBoolean() ? 4 : 1000;

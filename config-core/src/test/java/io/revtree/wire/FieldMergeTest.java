@@ -14,12 +14,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Merged messages have the same canonical form as messages written at once. */
 class FieldMergeTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private static final NodeType EVERYTHING = type(Everything.getDefaultInstance());
 
@@ -38,7 +41,7 @@ class FieldMergeTest {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Rounds.of(4));
+        return LongStream.range(FIRST_SEED, FIRST_SEED + Rounds.of(4));
     }
 
     @ParameterizedTest
@@ -70,6 +73,7 @@ class FieldMergeTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("ci")
     void withSeveralBasesTheResultIsWhatTheMergesWithEachBaseAgreeOn(long seed) {
         for (Message prototype : new Message[] {Everything.getDefaultInstance(), Old.getDefaultInstance()}) {
             NodeType type = type(prototype);

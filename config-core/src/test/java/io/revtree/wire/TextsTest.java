@@ -14,10 +14,14 @@ import io.revtree.schema.TreeSchema;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Check of the strings in canonical bytes, compared with protobuf's parser, which checks everything. */
+@Tag("ci")
 class TextsTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private static final int MESSAGES = 600;
     private static final int FLIPS = 20;
@@ -30,7 +34,7 @@ class TextsTest {
         int harmed = 0;
         for (Message prototype : PROTOTYPES) {
             NodeType type = TreeSchema.compile(prototype, Declarations.NONE).root();
-            for (int seed = 0; seed < MESSAGES; seed++) {
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + MESSAGES; seed++) {
                 byte[] own = Canonical.encode(
                         type.shape(),
                         new RandomMessages(seed).message(prototype).toByteArray());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Rounds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ReconcilerSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(46));
-    private static final long FROM = Long.getLong("revtree.sim.from", 1);
+    private static final long FROM = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
     private static final int LAST_LINES = 60;
 
     @Test
@@ -47,6 +48,7 @@ class ReconcilerSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aSeedGivesTheSameRunCallByCall() throws InterruptedException {
         for (long seed = FROM; seed < FROM + Rounds.of(8); seed++) {
             Trace first = new Trace(true);

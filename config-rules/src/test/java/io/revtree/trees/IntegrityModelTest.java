@@ -25,8 +25,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random edits by two programs on two branches, against a model that looks at whole messages. The indexes of the
@@ -34,10 +35,16 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class IntegrityModelTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final int STEPS = Integer.getInteger("revtree.steps", 300);
 
+    static LongStream seeds() {
+        return LongStream.range(FIRST_SEED, FIRST_SEED + 3);
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void aCommitIsRefusedExactlyForTheViolationsThatItAdds(long seed) throws Exception {
         Random random = new Random(seed);
         int refused = 0;

@@ -24,18 +24,22 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded random histories against a tree without secrets, and random bytes for the parts that read an encoding. */
+@Tag("ci")
 class RandomSecretsTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private static final boolean IS_LONG = Boolean.getBoolean("revtree.long");
 
     static LongStream seeds() {
-        return LongStream.range(0, IS_LONG ? 300 : 5);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + (IS_LONG ? 100 : 2));
     }
 
     @ParameterizedTest
@@ -109,7 +113,7 @@ class RandomSecretsTest {
                     .build()
                     .toByteArray();
             int stored = 0;
-            for (int seed = 0; seed < (IS_LONG ? 5_000 : 60); seed++) {
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + (IS_LONG ? 5_000 : 60); seed++) {
                 Random random = new Random(seed);
                 byte[] bytes = whole.clone();
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(128);

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class AccessPropertyTest {
 
-    private static final int FIRST_SEED = Integer.getInteger("revtree.access.from", 1);
+    private static final int FIRST_SEED =
+            Integer.getInteger("revtree.access.from", Integer.getInteger("revtree.seed", 1));
     private static final int SEEDS =
             Integer.getInteger("revtree.access.seeds", Boolean.getBoolean("revtree.long") ? 16 : 4);
 
@@ -97,6 +99,7 @@ class AccessPropertyTest {
     }
 
     @Test
+    @Tag("ci")
     void hiddenDataChangesNoAnswerAndNoRequestExceedsItsRights() throws IOException {
         Keyring keys = Keyring.generate(folder.resolve("tree.key"));
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));

@@ -64,10 +64,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client gives the answers and throws the exceptions of the service behind it. */
 class SameAnswersTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private static final List<String> TEXTS = List.of(
             "a", "", ".", "..", "a/b", "a,b", "%2F", "+ &=?#", "\"\\\n\r\0", "ü\u2028😀", "*", "@files", "null");
@@ -278,8 +281,9 @@ class SameAnswersTest {
     }
 
     @Test
+    @Tag("ci")
     void randomWritesOfOddValuesMakeTheSameChanges() {
-        for (long seed = 0; seed < Long.getLong("revtree.client.writes", 150); seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Long.getLong("revtree.client.writes", 150); seed++) {
             long own = seed;
             Function<TreeService, Outcome> preview = service -> {
                 TreeHead head = service.head(null);
@@ -349,6 +353,7 @@ class SameAnswersTest {
     }
 
     @Test
+    @Tag("ci")
     void longAnswersArriveWhole() {
         site.add(IntStream.range(0, 1_300).mapToObj(i -> i + "x".repeat(400)).toArray(String[]::new));
 

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 /** Tests for reading and printing JSON with dynamic messages. */
 class JsonTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private final Json json = new Json(new JsonCodec(Network.getDescriptor()));
 
     @Test
@@ -100,7 +102,7 @@ class JsonTest {
                 .clearLogicalDevices()
                 .build());
         String pieces = "{}[]\",:0123456789.-+eE\\ \u0000\uD800ntf@";
-        for (long seed = 0; seed < 3_000; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 3_000; seed++) {
             Random random = new Random(seed);
             StringBuilder damaged = new StringBuilder(whole);
             for (int times = 1 + random.nextInt(3); times > 0; times--) {

@@ -29,6 +29,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 /** Reads damaged YAML, and compares what is accepted with a reader of YAML 1.1. More runs: {@code -Drevtree.yaml.seeds=N}. */
 class YamlFuzzTest {
 
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+
     private static final int SEEDS = Integer.getInteger("revtree.yaml.seeds", 7_000);
 
     private static final String WHOLE = """
@@ -109,7 +111,7 @@ class YamlFuzzTest {
     void aTextIsRefusedWithAPositionOrReadAsAnotherParserReadsIt() {
         JsonCodec codec = new JsonCodec(Struct.getDescriptor());
         int compared = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             String yaml = damaged(new Random(seed));
             try {
                 JsonSource source = new YamlText(yaml);

@@ -22,6 +22,7 @@ import io.revtree.json.JsonSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,8 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Tests for reading and printing YAML with dynamic messages. */
 class YamlTest {
+
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private final JsonCodec codec = new JsonCodec(Network.getDescriptor());
 
@@ -327,6 +330,7 @@ class YamlTest {
     }
 
     @Test
+    @Tag("ci")
     void damagedYamlCausesNoUnexpectedException() {
         String whole = """
                 %YAML 1.2
@@ -342,7 +346,7 @@ class YamlTest {
                 """;
         String pieces = "{}[]\",:0.-?|>&*!%'\\ \n\t\r\u0000\u00a0\uD800\u2028#~<=@`xU";
         int seeds = Boolean.getBoolean("revtree.long") ? 20_000 : 5_000;
-        for (long seed = 0; seed < seeds; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
             Random random = new Random(seed);
             StringBuilder damaged = new StringBuilder(whole);
             for (int times = 1 + random.nextInt(3); times > 0; times--) {
@@ -365,8 +369,9 @@ class YamlTest {
     }
 
     @Test
+    @Tag("ci")
     void everyTreeOfTextsReadsBackAlikeWithAnyReader() {
-        for (long seed = 0; seed < 3_000; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 3_000; seed++) {
             Struct given = object(new Random(seed), 0);
             String yaml = printed(given);
             assertThat(read(yaml, Struct.getDescriptor()).toByteString())
