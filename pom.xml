@@ -58,7 +58,7 @@
 
   <properties>
     <!-- A release sets both on the command line: CONTRIBUTING.md. -->
-    <revision>0.3.0-SNAPSHOT</revision>
+    <revision>0.4.0-SNAPSHOT</revision>
     <revtree.home/>
 
     <maven.compiler.release>17</maven.compiler.release>
@@ -159,14 +159,24 @@
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
     <maven.test.skip>false</maven.test.skip>
+    <!-- Skips the tests of all modules but integration-tests. -->
+    <modules.tests.skip>${maven.test.skip}</modules.tests.skip>
+    <revtree.it.page>false</revtree.it.page>
+    <revtree.it.long>false</revtree.it.long>
+    <!-- Skips the runnable jar and the archives. -->
+    <packing.skip>false</packing.skip>
     <!-- -Dgpg.skip=false signs what is published. -->
     <gpg.skip>true</gpg.skip>
     <!-- JVM options of a test run; JaCoCo puts its agent in front. -->
     <argLine/>
+    <!-- Runs test classes side by side in one JVM. For modules whose tests neither capture the log nor count threads or memory. -->
+    <test.parallel>false</test.parallel>
     <!-- A test that hangs fails; properties speak only when they fail. -->
     <test.parameters>
       junit.jupiter.execution.timeout.default = 10 m
       junit.jupiter.execution.timeout.mode = disabled_on_debug
+      junit.jupiter.execution.parallel.enabled = ${test.parallel}
+      junit.jupiter.execution.parallel.mode.classes.default = concurrent
       jqwik.reporting.onlyfailures = true
     </test.parameters>
     <!-- Fuzz targets only go through their corpus, unless JAZZER_FUZZ is set: docs/maintainers/testing.md. -->
@@ -596,6 +606,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${version.plugin.surefire}</version>
           <configuration>
+            <skip>${modules.tests.skip}</skip>
             <argLine>@{argLine} ${test.jvm}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -604,6 +615,9 @@
             </properties>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <!-- The tests of package order need no classes of libraries. -->
+              <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
+              <archunit.classResolver.args>io.revtree</archunit.classResolver.args>
               <!-- Failed properties, which the next run tries first. -->
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
               <jazzer.hooks>${fuzz.instrument}</jazzer.hooks>
@@ -618,6 +632,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${version.plugin.surefire}</version>
           <configuration>
+            <skip>${modules.tests.skip}</skip>
             <argLine>@{argLine} ${test.jvm}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -626,6 +641,8 @@
             </properties>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <revtree.it.page>${revtree.it.page}</revtree.it.page>
+              <revtree.it.long>${revtree.it.long}</revtree.it.long>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -906,6 +923,73 @@
   </build>
 
   <profiles>
+    <!-- The three tiers of tests: docs/maintainers/testing.md. Without one, no tag excludes a test. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <excludedGroups>ci, full, large</excludedGroups>
+        <skipITs>true</skipITs>
+        <packing.skip>true</packing.skip>
+        <!-- These JVMs spend much of their time loading classes. The other tiers verify the bytecode. -->
+        <test.jvm>${test.jvm.base} ${test.jvm.brief} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <revtree.doors>one</revtree.doors>
+                  <revtree.edits>100</revtree.edits>
+                  <revtree.it.url>memory:{tree}</revtree.it.url>
+                  <revtree.regions.seeds>30</revtree.regions.seeds>
+                  <revtree.sim.seeds>4</revtree.sim.seeds>
+                  <revtree.yaml.runs>500</revtree.yaml.runs>
+                  <revtree.yaml.seeds>500</revtree.yaml.seeds>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <excludedGroups>full</excludedGroups>
+        <revtree.it.page>true</revtree.it.page>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <revtree.it.page>true</revtree.it.page>
+        <revtree.it.long>true</revtree.it.long>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <revtree.long>true</revtree.long>
+                  <revtree.deep.runs>400</revtree.deep.runs>
+                  <revtree.folders.rounds>20</revtree.folders.rounds>
+                  <revtree.fuzz.rounds>2000</revtree.fuzz.rounds>
+                  <revtree.heap.shapes>.*</revtree.heap.shapes>
+                  <revtree.leaks.all>true</revtree.leaks.all>
+                  <revtree.yaml.runs>50000</revtree.yaml.runs>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <!--
         Modules that nobody installs: tests, an example and benchmarks. A build without tests leaves them out, and so does another build
@@ -929,20 +1013,8 @@
       </modules>
     </profile>
     <profile>
-      <!--
-        Checks of the sources: compiler warnings, Error Prone, NullAway, format. They are off with -DskipTests, and where
-        Revtree is a part of another build, because Maven then does not read .mvn/jvm.config.
-      -->
+      <!-- Checks of the sources: compiler warnings, Error Prone, NullAway, format. They need the options in .mvn/jvm.config. -->
       <id>checks</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-          <value>!true</value>
-        </property>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/config-persistence-api/pom.xml</exists>
-        </file>
-      </activation>
       <build>
         <pluginManagement>
           <plugins>

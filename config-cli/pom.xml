@@ -277,6 +277,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${packing.skip}</skip>
               <!-- The plugin writes config-cli-VERSION-all.jar and renames it, so revtree.jar is always complete. -->
               <finalName>revtree</finalName>
               <shadedArtifactAttached>true</shadedArtifactAttached>

@@ -17,6 +17,7 @@
   <properties>
     <!-- Javadoc reads the class path: this is not a module, and depends on modules. -->
     <legacyMode>true</legacyMode>
+    <test.parallel>true</test.parallel>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@
     <forkCount>2</forkCount>
     <!-- For the short suites, a second set of servers costs more than it saves. -->
     <forks.short>1</forks.short>
-    <!-- By default, only the quick contracts of stores and the tests of earlier releases and of the archives run. Each profile below runs all. -->
+    <!-- Without a profile, only three contracts of stores and the tests of earlier releases and of the archives run. -->
     <suites.own>**/StandaloneJedisIT.java, **/EtcdContractIT.java, **/ConsulContractIT.java, **/release/*IT.java, **/SettingsIT.java, **/ArchivesIT.java, **/TutorialIT.java</suites.own>
     <suites.skip>true</suites.skip>
     <suites.all>io/revtree/behaviours/*Test.java, io/revtree/histories/*Test.java</suites.all>
@@ -490,6 +490,33 @@
         <suites.engine>${suites.all}</suites.engine>
         <suites.client>${suites.all}</suites.client>
         <forks.short>2</forks.short>
+      </properties>
+    </profile>
+    <!-- The tiers come last, so that they override the profiles above. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <skipITs>${skipTests}</skipITs>
+        <suites.own>**/release/*IT.java</suites.own>
+        <forks.own>2</forks.own>
+      </properties>
+    </profile>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <suites.own>**/*IT.java</suites.own>
+        <suites.skip>${maven.test.skip}</suites.skip>
+        <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/EventsTest.java</suites.engine>
+        <suites.client>NONE</suites.client>
+        <suites.short>NONE</suites.short>
+        <forkCount>1</forkCount>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <suites.own>**/*IT.java</suites.own>
+        <suites.skip>${maven.test.skip}</suites.skip>
       </properties>
     </profile>
   </profiles>

@@ -20,6 +20,8 @@
     <!-- The archives are files of a release, and go into no Maven repository. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <cyclonedx.skip>true</cyclonedx.skip>
+    <mdep.skip>${packing.skip}</mdep.skip>
+    <maven.antrun.skip>${packing.skip}</maven.antrun.skip>
   </properties>
 
   <dependencies>

@@ -109,4 +109,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>quick</id>
+      <properties>
+        <test>Boot4*Test</test>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -81,6 +82,7 @@ class CollectingTest {
     }
 
     @Test
+    @Tag("ci")
     void aThousandRoundsOfChangePruneAndCollectKeepTheStoreSmall() {
         int most = 0;
         for (int round = 0; round < 1_000; round++) {
@@ -98,6 +100,7 @@ class CollectingTest {
     }
 
     @Test
+    @Tag("ci")
     void aThousandRoundsOfChangePruneAndCollectKeepTheHeapSmall() {
         try (ConfigRoot small =
                 ConfigRoot.builder(store).cacheBytes(CACHE_BYTES).load(Voltha.getDefaultInstance())) {

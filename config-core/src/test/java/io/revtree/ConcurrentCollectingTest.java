@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -419,6 +420,7 @@ class ConcurrentCollectingTest {
     }
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> prunesAndCollectionsKeepWhatIsWrittenBetweenTheirCalls() {
         return each(Map.of("a prune and a collection", ConcurrentCollectingTest::pruneAndCollect), WRITES);
     }
@@ -433,11 +435,13 @@ class ConcurrentCollectingTest {
             root -> root.previewPrune(Retention.lastCommits(2)));
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> readsSurvivePrunesAndCollectionsBetweenTheirCalls() {
         return each(LOOKS, CLEANINGS);
     }
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> readsAndCollectionsSurviveACollectionThatBeganEarlierAndListsRefsLater() {
         Map<String, Work> all = new HashMap<>(LOOKS);
         all.put("a collection", ConfigRoot::collectGarbage);
@@ -503,6 +507,7 @@ class ConcurrentCollectingTest {
     }
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> prunesAndCollectionsSurviveEachOther() {
         return each(
                 Map.of("a prune of less and a collection", root -> {

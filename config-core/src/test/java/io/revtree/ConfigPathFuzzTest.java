@@ -8,8 +8,10 @@ import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 /** Paths and keys of any characters. */
+@Tag("ci")
 class ConfigPathFuzzTest {
 
     private static final KvStore STORE = KvStores.open("memory:");

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library of release 0.2 works on the same store as this one, on trees of both format versions. */
+@Tag("ci")
 class EarlierProgramTest {
 
     private static final ConfigPath ADAPTERS = ConfigPath.parse("/adapters");

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -78,6 +79,7 @@ class FollowingTest {
     }
 
     @Test
+    @Tag("ci")
     void theStoreIsPolledWithinASecondByDefault() {
         try (ConfigRoot root = ConfigRoot.load(withoutHints(store), Voltha.getDefaultInstance())) {
             root.watch("/adapters/*", listener);
@@ -100,6 +102,7 @@ class FollowingTest {
     }
 
     @Test
+    @Tag("ci")
     void aFollowingRootShowsCommitsOfOthersToReaders() {
         try (ConfigRoot root =
                         ConfigRoot.builder(withoutHints(store)).follow(true).load(Voltha.getDefaultInstance());
@@ -211,6 +214,7 @@ class FollowingTest {
     }
 
     @Test
+    @Tag("ci")
     void randomStoreFaultsNeitherLoseNorRepeatEvents() {
         FaultyStore faulty = FaultyStore.over(store, 7);
         try (ConfigRoot root =

@@ -31,6 +31,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Group commit: commits of several threads to one branch while the test holds back a publish. */
@@ -434,6 +435,7 @@ class GroupCommitTest {
     }
 
     @Test
+    @Tag("ci")
     void aCommitBeingPublishedAtItsTimeoutIsOfUnknownOutcomeAndNamesItsTransaction() throws Exception {
         try (ConfigRoot hurried =
                 ConfigRoot.builder(store).commitTimeout(Duration.ofSeconds(6)).load(Voltha.getDefaultInstance())) {

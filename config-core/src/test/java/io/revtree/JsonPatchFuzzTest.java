@@ -13,8 +13,10 @@ import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** A patch between any two trees, applied by an independent JSON Patch library, turns the first into the second. */
+@Tag("ci")
 class JsonPatchFuzzTest {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -7,9 +7,11 @@ import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
 import io.revtree.store.tck.FaultyStore.Fault;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests whose answers were lost, and which the store carries out after a later request has undone their effect. */
+@Tag("ci")
 class LateRequestsTest {
 
     /** Seeds with different delays, many of them until the end. */

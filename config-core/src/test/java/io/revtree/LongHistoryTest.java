@@ -11,9 +11,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The number of store calls with which a process that has just started works on a long history. */
+@Tag("ci")
 class LongHistoryTest {
 
     private static final int COMMITS = LogPage.SEARCHED_MAX + 500;

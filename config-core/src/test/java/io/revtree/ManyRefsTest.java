@@ -16,9 +16,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Work on one tag or branch costs the same however many others there are, and lists are read in batches. */
+@Tag("ci")
 class ManyRefsTest {
 
     private static final int TAGS = 300;

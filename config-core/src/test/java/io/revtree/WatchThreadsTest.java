@@ -27,11 +27,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Listeners with many threads, and listeners that are slow, fail, edit or close. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("ci")
 class WatchThreadsTest {
 
     private final KvStore store = Sample.store();

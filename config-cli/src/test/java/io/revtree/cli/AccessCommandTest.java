@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class AccessCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void aServerEnforcesTheFileAndGivesItsSchemaToTheCheck() throws IOException {
         String tokens = folder.resolve("tokens").toString();
         String token = revtree.run("token", "bologna", "--role", "write", "--tokens", tokens)

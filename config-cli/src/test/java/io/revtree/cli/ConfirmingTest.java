@@ -31,10 +31,12 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests commits with a deadline in the shell, on a store that several commands can write at once. */
+@Tag("ci")
 class ConfirmingTest {
 
     private static final String OLT = "/devices/olt-1";

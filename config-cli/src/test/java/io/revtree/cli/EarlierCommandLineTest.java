@@ -12,12 +12,14 @@ import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line of an earlier release, in a JVM of its own, works with the stores and the server of this build. */
+@Tag("ci")
 class EarlierCommandLineTest {
 
     private static final Path TLS = Path.of(

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests for the file that edit gives to the editor, and for continuing with it. */
+@Tag("ci")
 class EditedFileTest {
 
     private static final String OLT = "/devices/olt-1";

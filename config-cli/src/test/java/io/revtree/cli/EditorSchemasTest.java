@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The schemas of {@code schema --json-schema}, given to an independent validator by the printed settings, as an editor does. */
+@Tag("ci")
 class EditorSchemasTest {
 
     private static final SchemaRegistry VALIDATORS = SchemaRegistry.withDefaultDialect(

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that export and apply of the same folder change nothing, for random trees with odd keys. */
+@Tag("ci")
 class FolderRoundTripTest {
 
     private static final String PROTO = """

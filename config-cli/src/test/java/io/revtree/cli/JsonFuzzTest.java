@@ -10,8 +10,10 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.access.Network;
 import io.revtree.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 /** Fuzzes the JSON that {@code import} reads. */
+@Tag("ci")
 class JsonFuzzTest {
 
     private static final Json JSON = new Json(new JsonCodec(Network.getDescriptor()));

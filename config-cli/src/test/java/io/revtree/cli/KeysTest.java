@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code keygen}, {@code rekey} and the ways to name a key file. */
 @Timeout(300)
+@Tag("ci")
 class KeysTest {
 
     private static final String DEVICE = "/devices/olt-1";

@@ -10,10 +10,12 @@ import io.revtree.store.KvStores;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests for the parts of proposals that only the shell has: its question, its lines, and its wait for a confirmation. */
+@Tag("ci")
 class ProposingTest {
 
     private static final String OLT = "/devices/olt-1";

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules, as {@code init} and {@code schema} declare, change and print them. */
+@Tag("ci")
 class RuleOptionsTest {
 
     private static final String RANGE = " [(buf.validate.field).uint32 = {gte: 1, lte: 4094}]";

@@ -8,12 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that files are read as editors, Windows and PowerShell save them. */
+@Tag("ci")
 class SavedFilesTest {
 
     private static final String JSON = "{\n  \"name\": \"Zürich\",\n  \"notes\": [{\"text\": \"a\"}]\n}\n";

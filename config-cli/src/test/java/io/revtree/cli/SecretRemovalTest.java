@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the steps of the manual for removing plain secrets from a tree. */
+@Tag("ci")
 class SecretRemovalTest {
 
     private static final Path PAGE = Path.of("../docs/operations/removing-secrets.md");

@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types into real shells, and checks the arguments that revtree gets after the Tab key has completed them. */
+@Tag("ci")
 class ShellCompletionTest {
 
     /** A key with the characters that shells treat specially. */

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class UsageTest {
                 "demo",
                 "completion"
             })
+    @Tag("ci")
     void everyCommandHasHelp(String command) {
         CommandLineRun.Result help =
                 new CommandLineRun(folder).run(command, "--help").succeeds();

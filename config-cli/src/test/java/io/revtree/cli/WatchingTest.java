@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,7 @@ class WatchingTest {
     }
 
     @Test
+    @Tag("ci")
     void aLongGapWithPrunedCommitsIsPrintedAsOneStep() {
         String seen = revtree.run("log", "--long", "-n", "1").lines().get(0).split("\t", -1)[0];
         revtree.run("tag", "seen").prints();
@@ -193,6 +195,7 @@ class WatchingTest {
     }
 
     @Test
+    @Tag("ci")
     void commitsOfAnotherHandleArePrintedWhileItWrites() throws Exception {
         try (KvStore owner = KvStores.open("rocksdb:" + revtree.store());
                 ConfigRoot root = ConfigRoot.load(owner)) {

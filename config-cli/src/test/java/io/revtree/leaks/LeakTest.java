@@ -7,12 +7,14 @@ import io.revtree.leaks.Evidence.Place;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Searches all that a {@link Tour} through every door has left behind. */
+@Tag("ci")
 class LeakTest {
 
     private static final Evidence EVIDENCE = new Evidence();

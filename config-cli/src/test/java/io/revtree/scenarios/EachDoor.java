@@ -27,7 +27,18 @@ final class EachDoor implements TestTemplateInvocationContextProvider {
         assertThat(scenario.because().isEmpty())
                 .as("notAt and because go together")
                 .isEqualTo(scenario.notAt().length == 0);
-        return Stream.of(Door.Kind.values()).map(door -> new AtDoor(scenario, door));
+        return doors(scenario, context.getRequiredTestMethod().getName()).map(door -> new AtDoor(scenario, door));
+    }
+
+    /** With {@code revtree.doors=one}, the name of a scenario picks its door, so that the scenarios of a topic spread over the doors. */
+    private static Stream<Door.Kind> doors(Scenario scenario, String name) {
+        Stream<Door.Kind> all = Stream.of(Door.Kind.values());
+        if (!"one".equals(System.getProperty("revtree.doors"))) {
+            return all;
+        }
+        List<Door.Kind> able =
+                all.filter(door -> !List.of(scenario.notAt()).contains(door)).toList();
+        return Stream.of(able.get(Math.floorMod(name.hashCode() + Long.getLong("revtree.seed", 1), able.size())));
     }
 
     private record AtDoor(Scenario scenario, Door.Kind door)
@@ -46,7 +57,7 @@ final class EachDoor implements TestTemplateInvocationContextProvider {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return List.of(scenario.notAt()).contains(door)
-                    ? ConditionEvaluationResult.disabled(scenario.because())
+                    ? ConditionEvaluationResult.disabled("not at this door: " + scenario.because())
                     : ConditionEvaluationResult.enabled(null);
         }
 

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests of the answers about rules that only one front end has, and of the examples in its manual. */
+@Tag("ci")
 class RulesTest {
 
     @RegisterExtension

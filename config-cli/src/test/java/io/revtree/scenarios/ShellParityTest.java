@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * one that does so through the server. {@code $DIR} is a
  * folder with the {@link #inputs}, and the argument after {@code <} is stdin.
  */
+@Tag("ci")
 class ShellParityTest {
 
     private static final List<String> SCRIPTS = List.of(

@@ -16,10 +16,12 @@ import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The output and the exit codes of {@code status}. */
+@Tag("ci")
 class StatusOutputTest {
 
     private static final String SERVICES = "/services/*";

@@ -38,6 +38,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,6 +53,7 @@ class DamageTest {
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @Test
+    @Tag("ci")
     void anyChangedBitInTenThousandObjectsIsFound() {
         try (KvStore store = large()) {
             List<BlobId> ids = reachableFromMain(store);
@@ -67,6 +69,7 @@ class DamageTest {
     }
 
     @Test
+    @Tag("ci")
     void anyMissingObjectOfTenThousandIsFound() {
         try (KvStore store = large()) {
             List<BlobId> ids = reachableFromMain(store);
@@ -159,6 +162,7 @@ class DamageTest {
     }
 
     @Test
+    @Tag("ci")
     void eachMissingObjectNamesExactlyTheCommitsThatNeedIt() {
         try (KvStore store = KvStores.open("memory:")) {
             try (ConfigRoot root = ConfigRoot.create(store, TreeTestBase.base())) {

@@ -37,12 +37,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Arbitrary bytes in place of stored ones. Every read ends, and at worst with the documented exception. The system
  * property {@code revtree.faults} sets the number of changes.
  */
+@Tag("ci")
 class HostileBytesTest {
 
     private static final int FAULTS = Integer.getInteger("revtree.faults", Rounds.of(300));

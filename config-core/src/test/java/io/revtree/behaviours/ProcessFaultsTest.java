@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -120,6 +121,7 @@ class ProcessFaultsTest extends TreeTestBase {
     }
 
     @Test
+    @Tag("ci")
     void interruptingCommittingThreadsGivesClearErrorsAndLosesNothing() throws Exception {
         ConfigRoot root = create(base());
         List<Thread> writers = new ArrayList<>();

@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A process that runs out of disk space or heap. It gets clear errors, continues once there is room, and loses nothing.
  */
+@Tag("ci")
 class StarvingTest {
 
     /**

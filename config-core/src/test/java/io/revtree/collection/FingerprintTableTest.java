@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FingerprintTableTest {
@@ -38,6 +39,7 @@ class FingerprintTableTest {
     }
 
     @Test
+    @Tag("ci")
     void anEntryTakesAtMost32BytesAndNoneIsLost() {
         long before = used();
         FingerprintTable table = new FingerprintTable();

@@ -26,9 +26,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Puts one fault into an otherwise correct history. The checker must find it. */
+@Tag("ci")
 class CheckerTest {
 
     private static final String GUARDED = "/adapters/a4";

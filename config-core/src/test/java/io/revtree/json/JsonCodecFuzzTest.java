@@ -13,8 +13,10 @@ import io.revtree.schema.TreeSchema;
 import io.revtree.wire.Canonical;
 import io.revtree.wire.Texts;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 /** Tests that an export and an import preserve the content of a tree built from arbitrary bytes. */
+@Tag("ci")
 class JsonCodecFuzzTest {
 
     private static final NodeType WELL_KNOWN = type(WellKnown.getDefaultInstance());

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.CorruptObjectException;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 
 /** Stored objects of arbitrary bytes, before their hash is checked. */
+@Tag("ci")
 class ObjectFuzzTest {
 
     @FuzzTest

@@ -11,8 +11,10 @@ import io.revtree.wire.ByteWriter;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Chunks of keyed containers, from arbitrary bytes. */
+@Tag("ci")
 class ChunkFuzzTest {
 
     private static final int LINKS_MAX = 40;

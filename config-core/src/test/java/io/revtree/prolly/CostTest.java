@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cost of maps in objects, bytes and store calls. Nothing here measures time. */
+@Tag("ci")
 class CostTest {
 
     private static final int RECORDS = 100_000;

@@ -25,8 +25,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Decoding of commits, ref values and revision names from arbitrary bytes. */
+@Tag("ci")
 class RecordFuzzTest {
 
     private static final int LINKS_MAX = 6;

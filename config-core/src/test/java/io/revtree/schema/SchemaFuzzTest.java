@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.CorruptObjectException;
 import io.revtree.UnreadableTreeException;
+import org.junit.jupiter.api.Tag;
 
 /** Stored schemas of arbitrary bytes. */
+@Tag("ci")
 class SchemaFuzzTest {
 
     @FuzzTest

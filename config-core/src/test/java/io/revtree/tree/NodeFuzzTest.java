@@ -13,8 +13,10 @@ import io.revtree.sample.Voltha;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes and path patterns from arbitrary bytes. */
+@Tag("ci")
 class NodeFuzzTest {
 
     private static final Trees TREES = Trees.of(Voltha.getDefaultInstance());

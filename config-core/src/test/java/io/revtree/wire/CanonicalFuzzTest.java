@@ -12,8 +12,10 @@ import io.revtree.schema.Declarations;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.TreeSchema;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 
 /** Protobuf messages from arbitrary bytes. */
+@Tag("ci")
 class CanonicalFuzzTest {
 
     private static final NodeType TYPE = TreeSchema.compile(Everything.getDefaultInstance(), Declarations.NONE)

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 
 /** URLs of stores, whatever their characters: each part is given, or refused as what the user wrote wrong. */
+@Tag("ci")
 class StoreUrlFuzzTest {
 
     private static final String SECRET = "hunter2";

@@ -15,6 +15,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class TlsSettingsTest {
         "ed25519-pkcs8.pem, ed25519",
     })
     @DisplayName("accept a private key in each form that OpenSSL writes")
+    @Tag("ci")
     void acceptEachFormOfAKey(String key, String name) throws IOException {
         String options = "&cert=" + FILES.resolve(name + ".crt") + "&key=" + FILES.resolve(key);
         assertThat(clientSeenWith(settings(options + "&keyPassword=swordfish").context()))
@@ -111,6 +113,7 @@ class TlsSettingsTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"ca", "cert", "key"})
     @DisplayName("name a damaged file, and keep using the last good one")
+    @Tag("ci")
     void nameADamagedFile(String option) throws IOException {
         renew("rsa.crt", "ca");
         renew("rsa.crt", "cert");

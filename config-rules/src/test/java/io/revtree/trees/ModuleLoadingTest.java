@@ -18,9 +18,11 @@ import java.util.Enumeration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program with a copy of the library of its own, which has the module for rules or lacks it. */
+@Tag("ci")
 class ModuleLoadingTest {
 
     @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Confirmed commits in the forms of HTTP and gRPC. {@code ConfirmScenarioTest} has the behaviour that all front ends share. */
@@ -95,6 +96,7 @@ class DeadlinesOverServerTest {
     }
 
     @Test
+    @Tag("ci")
     void theServerKeepsTheDeadlineOfAProcessThatHasEnded() {
         try (ConfigRoot other = ConfigRoot.load(network.store)) {
             other.with(CommitOptions.standard().confirmWithin(Duration.ofSeconds(1)))

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class GrpcOperatingTest {
     }
 
     @Test
+    @Tag("ci")
     void theHealthOfTheTreeFollowsTheStoreAndThatOfTheProcessDoesNot() {
         Iterator<HealthCheckResponse> watch = watchHealth(client);
         assertThat(watch.next().getStatus()).isEqualTo(ServingStatus.SERVING);

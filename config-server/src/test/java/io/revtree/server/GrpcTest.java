@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -273,6 +274,7 @@ class GrpcTest {
     }
 
     @Test
+    @Tag("ci")
     void aSlowClientGetsEveryCommitInTheEnd() {
         String large = "x".repeat(100_000);
         Iterator<WatchEvent> events = watch("");

@@ -22,12 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The frames that gRPC clients send beside their calls, and floods of such frames. */
+@Tag("ci")
 class Http2Test {
 
     private static final Path FILES = Path.of("src/test/resources/io/revtree/server/tls");

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damaged bodies are answered without a fault of the server, and are accepted only if another parser finds them JSON. */
+@Tag("ci")
 class JsonBodiesFuzzTest {
 
     private static final long SEED = Long.getLong("revtree.seed", 1);

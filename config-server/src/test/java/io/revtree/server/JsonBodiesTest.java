@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bodies of requests are JSON as RFC 8259 has it, and each of their parts has an effect. */
+@Tag("ci")
 class JsonBodiesTest {
 
     private static final String DEVICE = "/devices/olt-01";

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests that compete for the memory of a server that believes in a heap of 8 MiB. */
@@ -183,6 +184,7 @@ class MemoryBudgetTest {
     }
 
     @Test
+    @Tag("ci")
     void aCommitIsAnsweredAlsoWhileOthersUseAllPermitsForLongResponses() throws IOException {
         List<RawConnection> readers = new ArrayList<>();
         try (ServedNetwork network = new ServedNetwork()) {

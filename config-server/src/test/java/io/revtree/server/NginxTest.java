@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gRPC clients of Java, Python and Go, behind the proxy that the manual describes. */
+@Tag("ci")
 class NginxTest {
 
     private static final String DEVICE = "/devices/olt-01";

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,6 +213,7 @@ class OpenApiTest {
 
     @ParameterizedTest
     @MethodSource("operations")
+    @Tag("ci")
     void theExampleOfAnOperationSucceeds(Operation operation) throws Exception {
         if (operation.description.toString().contains("/Deadline")) {
             network.patch("/v1/tree/devices/olt-01?confirm_within=1h", "{\"vlan\": 11}");
@@ -245,6 +247,7 @@ class OpenApiTest {
 
     @ParameterizedTest
     @MethodSource("operationsWithParameters")
+    @Tag("ci")
     void theServerKnowsTheParametersOfAnOperationAndNoOther(Operation operation) {
         HttpResponse<String> refused = network.send(operation.example(network, "nonsense=1"));
 

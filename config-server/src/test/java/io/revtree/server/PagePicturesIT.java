@@ -17,9 +17,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Takes the pictures of the manual. {@code -Drevtree.it.page -Drevtree.pictures=docs/images} renews them there. */
+@Tag("full")
 class PagePicturesIT {
 
     private static final String DEVICE = "/devices/onu-07-11";

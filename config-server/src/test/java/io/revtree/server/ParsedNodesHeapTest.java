@@ -11,8 +11,10 @@ import io.revtree.examples.access.Network;
 import io.revtree.store.KvStores;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ParsedNodesHeapTest {
 
     /** Program that writes and reads nodes whose bytes fit the cache, and whose messages do not fit the heap. */

@@ -34,9 +34,11 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Landings among other servers, crashes and lost answers. */
+@Tag("ci")
 class ProposalFaultsTest {
 
     private static final String DEVICE = "/devices/olt-1";

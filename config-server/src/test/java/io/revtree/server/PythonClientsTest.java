@@ -7,10 +7,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs in {@code src/test/python} as clients of a server. */
+@Tag("ci")
 class PythonClientsTest {
 
     @TempDir

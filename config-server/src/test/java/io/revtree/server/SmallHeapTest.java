@@ -41,6 +41,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A server in a JVM with 256 MiB that ends when its heap is full. {@code -Drevtree.heap.shapes=REGEX} chooses the kinds
  * of requests that are sent at the bound.
  */
+@Tag("ci")
 class SmallHeapTest {
 
     private static final long BOUND = new MemoryBudget(256 << 20, 0, Server::new).workBytesMax();

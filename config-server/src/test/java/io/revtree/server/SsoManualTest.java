@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The access files of docs/operations/sso.md, with tokens of the documented shapes. The test's issuer stands at all of their addresses. */
 @SuppressWarnings("NullAway.Init") // set before the tests
+@Tag("ci")
 class SsoManualTest {
 
     private static final Path TLS = Path.of("src/test/resources/io/revtree/server/tls");

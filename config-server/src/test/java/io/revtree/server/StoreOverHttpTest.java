@@ -9,9 +9,11 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 
 /** The server offers another store than that of its tree, since the contract wants an empty one. */
 @DisplayName("The store of a server")
+@Tag("ci")
 class StoreOverHttpTest extends KvStoreContract {
 
     private final KvStore treeStore = KvStores.open("memory:");

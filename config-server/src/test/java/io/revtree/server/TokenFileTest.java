@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class TokenFileTest {
     }
 
     @Test
+    @Tag("ci")
     void processesLoseNoChangeOfEachOther() throws Exception {
         List<Process> writers = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {

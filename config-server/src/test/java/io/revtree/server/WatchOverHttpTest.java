@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WatchOverHttpTest {
@@ -123,6 +124,7 @@ class WatchOverHttpTest {
     }
 
     @Test
+    @Tag("ci")
     void aSlowClientGetsEveryCommitInTheEnd() throws Exception {
         String large = "x".repeat(100_000);
         try (Events events = new Events(network.to("/v1/watch?pattern=/devices/*"))) {

@@ -50,7 +50,7 @@ class FaultsIT {
     private static final Set<Topology> BY_URL = Set.of(Topology.CONSUL_THREE_ACL, Topology.ETCD_THREE);
 
     private static final long SEED = Long.getLong("revtree.seed", 1);
-    private static final int ROUNDS = LONG ? 5 : 1;
+    private static final int ROUNDS = Integer.getInteger("revtree.it.rounds", LONG ? 5 : 1);
     private static final int PROCESSES = 4;
     private static final int SOME = 5;
     private static final Duration PAUSE = Duration.ofSeconds(10);

@@ -3,6 +3,7 @@ package io.revtree.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -20,6 +21,7 @@ import org.testcontainers.containers.GenericContainer;
         classes = ContainerOfTheCacheTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {"revtree.url=memory:", "revtree.root-type=io.revtree.examples.access.Network"})
+@Tag("ci")
 class ContainerOfTheCacheTest {
 
     @ServiceConnection("redis")

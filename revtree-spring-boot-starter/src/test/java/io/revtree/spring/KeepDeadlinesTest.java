@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -51,6 +52,7 @@ class KeepDeadlinesTest {
     }
 
     @Test
+    @Tag("ci")
     void byDefaultTheCommitIsOnlyReported() {
         application.run(context -> {
             ConfigRoot root = context.getBean(ConfigRoot.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.CqlSession;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -15,6 +16,7 @@ import org.springframework.core.env.MapPropertySource;
 /**
  * Spring Boot beside the clients of Revtree's stores. No bean is created here, so that nothing connects to anything.
  */
+@Tag("ci")
 class UnusedCassandraTest {
 
     private static final String HEALTH_CHECK = "cassandraHealthContributor";

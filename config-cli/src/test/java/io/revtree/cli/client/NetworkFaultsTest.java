@@ -27,11 +27,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Lost answers and lost connections. */
 @Timeout(120)
+@Tag("ci")
 class NetworkFaultsTest {
 
     private final ServedSite site = new ServedSite();

@@ -7,9 +7,11 @@ import io.revtree.ConfigPath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fuzzes the names of files, both as they are written for keys and as they are found on a disk. */
+@Tag("ci")
 class FileNamesFuzzTest {
 
     private static final List<String> PIECES = List.of(

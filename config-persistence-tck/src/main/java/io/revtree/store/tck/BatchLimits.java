@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests of the size limits that a store declares. */
@@ -35,6 +36,7 @@ abstract class BatchLimits extends Topic {
 
     @Test
     @DisplayName("the largest blob is accepted")
+    @Tag("large")
     void theLongestBlobIsTaken() {
         long max = store.limits().blobBytesMax();
         assumeTrue(max <= TESTED_BYTES_MAX, "this store's largest blob is too large for a test");
@@ -61,6 +63,7 @@ abstract class BatchLimits extends Topic {
 
     @Test
     @DisplayName("a batch with the largest number of blobs is accepted, one with one more is refused as a whole")
+    @Tag("large")
     void theLargestNumberOfBlobsIsTaken() {
         int max = store.limits().blobsPerBatchMax();
         assumeTrue(max <= TESTED_BLOBS_MAX, "this store's largest number of blobs is too large for a test");
@@ -83,6 +86,7 @@ abstract class BatchLimits extends Topic {
 
     @Test
     @DisplayName("the largest batch in bytes is accepted, one with one byte more is refused as a whole")
+    @Tag("large")
     void theLargestBatchIsTaken() {
         StoreLimits limits = store.limits();
         long max = limits.batchBytesMax();

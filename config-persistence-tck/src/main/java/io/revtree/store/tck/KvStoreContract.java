@@ -178,7 +178,7 @@ public abstract class KvStoreContract {
         }
     }
 
-    /** Tests of {@link KvStore#limits}, and of the limits of names and values. */
+    /** Tests of {@link KvStore#limits}, and of the limits of names and values. Those that write the most have the tag {@code large}. */
     @Nested
     @DisplayName("enforces its limits:")
     public class Limits extends BatchLimits {

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Tests of the contract tests: each store here breaks the contract in one way, and the test for that promise must fail.
  */
 @DisplayName("The contract tests find")
+@Tag("ci")
 class BrokenStoresTest {
 
     @ParameterizedTest(name = "{0}")

@@ -5,9 +5,11 @@ import io.revtree.store.KvStores;
 import io.revtree.store.tck.KvStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The example store in a file")
+@Tag("ci")
 class FileStoreTest extends KvStoreContract {
 
     @TempDir

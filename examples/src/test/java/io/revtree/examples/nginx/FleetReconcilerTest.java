@@ -28,10 +28,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example with real nginx processes, which are asked over HTTP. */
+@Tag("ci")
 class FleetReconcilerTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

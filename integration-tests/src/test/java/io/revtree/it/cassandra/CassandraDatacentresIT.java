@@ -40,11 +40,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @DisplayName("Cassandra store, two datacentres")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class CassandraDatacentresIT {
 
     private static final String REF = "heads/main";

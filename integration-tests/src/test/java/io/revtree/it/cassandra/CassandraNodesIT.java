@@ -31,11 +31,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @DisplayName("Cassandra store, three nodes that fail")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class CassandraNodesIT {
 
     private static final String REF = "heads/main";

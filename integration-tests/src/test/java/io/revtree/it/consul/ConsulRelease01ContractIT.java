@@ -7,8 +7,10 @@ import io.revtree.store.KvStores;
 import io.revtree.store.tck.KvStoreContract;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 
 @DisplayName("The Consul store with the keys of release 0.1")
+@Tag("full")
 class ConsulRelease01ContractIT extends KvStoreContract {
 
     private final String tree = "contract-" + UUID.randomUUID();

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -89,17 +90,15 @@ class ArchivesIT {
         runsTheDemoAndServesTheWebInterface(Installation.unpack(folder));
     }
 
-    /** {@code .ci/run} clones the checkout by a file URL, and builds the clone while the file {@code FOLDER.pending} exists. */
+    /** {@code .ci/run --full} clones the checkout by a file URL, and builds the clone. */
     @Test
+    @Tag("full")
     void aCloneBuildsAnArchiveThatDoesTheSame() throws Exception {
         String named = System.getProperty("revtree.it.clone");
         assumeThat(named)
                 .as("-Drevtree.it.clone=FOLDER, where mvn package has run")
                 .isNotNull();
         Path clone = Path.of(Objects.requireNonNull(named));
-        Eventually.holds(
-                "the clone is built", Duration.ofMinutes(15), () -> Files.notExists(Path.of(clone + ".pending")));
-
         Installation installation = Installation.unpack(Installation.archive(clone), folder);
         runsTheDemoAndServesTheWebInterface(installation);
         try (Terminal terminal = new Terminal(folder, installation.environment())) {
@@ -151,6 +150,7 @@ class ArchivesIT {
     }
 
     @Test
+    @Tag("full")
     void laterCallsUseAnArchiveOfClassesInTheCacheOfTheUser() throws Exception {
         Installation installation = Installation.unpack(folder);
         Path classes = folder.resolve(".cache/revtree/" + installation.home().getFileName() + ".jsa");

@@ -37,12 +37,20 @@ record Installation(Path home, Map<String, String> environment) {
         return new Installation(
                 home,
                 Map.of(
-                        "PATH", home.resolve("bin") + ":" + java + "/bin:/usr/bin:/bin",
-                        "REVTREE_HOME", home.toString(),
-                        "HOME", folder.toString(),
-                        "XDG_CONFIG_HOME", folder.resolve("settings").toString(),
+                        "PATH",
+                        home.resolve("bin") + ":" + java + "/bin:/usr/bin:/bin",
+                        "REVTREE_HOME",
+                        home.toString(),
+                        // No command runs for long enough to gain from the optimizing compiler.
+                        "REVTREE_JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1",
+                        "HOME",
+                        folder.toString(),
+                        "XDG_CONFIG_HOME",
+                        folder.resolve("settings").toString(),
                         // It is not a folder, so no archive of classes is made in the background.
-                        "XDG_CACHE_HOME", "/dev/null"));
+                        "XDG_CACHE_HOME",
+                        "/dev/null"));
     }
 
     /** Returns the archive for this platform that a checkout has built, and skips the test if there is no such platform. */

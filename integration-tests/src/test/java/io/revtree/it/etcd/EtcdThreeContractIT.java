@@ -8,8 +8,10 @@ import io.revtree.store.KvStores;
 import io.revtree.store.tck.KvStoreContract;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 
 @DisplayName("etcd store, three servers")
+@Tag("full")
 class EtcdThreeContractIT extends KvStoreContract {
 
     private final String tree = UUID.randomUUID().toString();

@@ -10,6 +10,7 @@ import java.util.Map;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that {@link ApiComparison} finds each kind of break, in classes of one line. */
 @DisplayName("Comparison of APIs")
+@Tag("ci")
 class ApiComparisonIT {
 
     @TempDir

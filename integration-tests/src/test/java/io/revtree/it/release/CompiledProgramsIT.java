@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -16,6 +17,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs programs that were compiled with an earlier release on the classes of this build. */
 @DisplayName("Classes compiled with release")
+@Tag("ci")
 class CompiledProgramsIT {
 
     @ParameterizedTest(name = "{0}: a program gives the same results")

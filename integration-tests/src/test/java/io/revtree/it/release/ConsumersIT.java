@@ -3,34 +3,37 @@ package io.revtree.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Projects of users, which have only the published artifacts. {@code -Drevtree.it.repository} names the folder that
- * {@code mvn deploy} has filled. The tests wait while the file {@code FOLDER.pending} exists.
+ * {@code mvn deploy} has filled.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Tag("ci")
 class ConsumersIT {
 
     private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "consumers");
     private static final int MINUTES = 15;
     private static final int LAST_LINES = 20;
+
+    /** The projects of a short run. */
+    private static final String ONE_OF_EACH_KIND = "all,boot-4-redis,modules,protobuf-3";
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */
     private static final String PUBLISHED =
@@ -45,8 +48,6 @@ class ConsumersIT {
         assumeThat(repository)
                 .as("-Drevtree.it.repository=FOLDER, which mvn deploy has filled")
                 .isNotNull();
-        Path pending = Path.of(repository + ".pending");
-        Eventually.holds("the publishing has ended", Duration.ofMinutes(MINUTES), () -> Files.notExists(pending));
         return Path.of(Objects.requireNonNull(repository)).toAbsolutePath();
     }
 
@@ -67,6 +68,9 @@ class ConsumersIT {
         // One thread, because Maven 3.8 does not lock the local repository, to which all these projects write the same
         // snapshots.
         List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-fae", "test"));
+        if (!Boolean.getBoolean("revtree.it.long")) {
+            command.addAll(List.of("--also-make", "--projects", ONE_OF_EACH_KIND));
+        }
         command.add("-Drevtree.repository=" + published);
         command.add("-Drevtree.version=" + version(published));
         for (Topology topology : List.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD)) {

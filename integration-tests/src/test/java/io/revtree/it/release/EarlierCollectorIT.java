@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library of release 0.2 had the tree open before its upgrade, and cleans it beside a reconciler. */
+@Tag("ci")
 class EarlierCollectorIT {
 
     private final List<String> calls = new CopyOnWriteArrayList<>();

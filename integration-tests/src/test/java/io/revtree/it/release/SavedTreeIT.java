@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class SavedTreeIT {
 
     @ParameterizedTest(name = "{0}, {1}: a prune and a collection leave all that its records need")
     @MethodSource("treesWithRecords")
+    @Tag("ci")
     void savedWorkCanBeFinishedAfterCleaning(Release release, TreeBackup engine, @TempDir Path folder)
             throws IOException, InterruptedException {
         try (KvStore store = engine.open(release)) {

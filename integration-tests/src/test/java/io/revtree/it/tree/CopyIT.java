@@ -26,11 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code revtree copy} between engines, run from the jar of the command line. */
 @DisplayName("Copy by the command line")
+@Tag("full")
 class CopyIT {
 
     private static final Path JAR = Path.of(System.getProperty(

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import redis.clients.jedis.Jedis;
 
 /** Looks for secrets from a URL in everything that a process logs and throws while its store fails. */
 @DisplayName("Logs and messages have no secrets")
+@Tag("full")
 class SecretsIT {
 
     private static final String PASSWORD = "geheim-it-is";

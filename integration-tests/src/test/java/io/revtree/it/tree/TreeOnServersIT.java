@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -69,6 +70,7 @@ class TreeOnServersIT {
     private final String tree = "tree-" + UUID.randomUUID();
 
     @Test
+    @Tag("full")
     void aTreeContinuesAfterRestartsOfItsServersAndKeepsItsCommits() {
         assumeTrue(
                 topology != Topology.CASSANDRA || Boolean.getBoolean("revtree.it.long"),
@@ -100,6 +102,7 @@ class TreeOnServersIT {
     }
 
     @Test
+    @Tag("full")
     void manyChildrenCanBeStoredAndFound() {
         int children = ONE_OF_EACH_ENGINE.contains(topology) ? 100_000 : Rounds.of(100_000);
         int removed = children * 7 / 9;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,7 @@ class EarlierReleaseTest {
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Tag("ci")
     void aCompiledApplicationGivesTheSameAnswers(Path release, @TempDir Path temporary) throws Exception {
         JsonObject recorded = JsonParser.parseString(Files.readString(release.resolve("application.json")))
                 .getAsJsonObject();

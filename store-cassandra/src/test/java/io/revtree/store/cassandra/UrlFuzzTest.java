@@ -6,8 +6,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreUrl;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 /** Fuzz test: any text after the scheme is either parsed into settings or refused with a message. */
+@Tag("ci")
 class UrlFuzzTest {
 
     @FuzzTest

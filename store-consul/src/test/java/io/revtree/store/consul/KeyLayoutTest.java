@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A tree in Consul")
@@ -46,6 +47,7 @@ class KeyLayoutTest {
 
     @Test
     @DisplayName("of release 0.1 keeps its keys, also as an unfinished copy without meta")
+    @Tag("ci")
     void ofRelease01KeepsItsKeys() {
         for (String ref : List.of("meta", "copying")) {
             server.script(request -> ScriptedServer.answerWithKey(request, "t/~refs/" + ref, VALUE));

@@ -6,8 +6,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreUrl;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 /** Tests the parsing of this store's URLs with arbitrary text after the scheme. */
+@Tag("ci")
 class UrlFuzzTest {
 
     @FuzzTest

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +149,7 @@ class ConnectionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"jedis", "lettuce"})
     @DisplayName("hold up no thread if the store is closed while one is being opened:")
+    @Tag("ci")
     void endWhileTheyAreOpened(String client) throws IOException {
         try (ScriptedServer server = new ScriptedServer((connection, command) -> ScriptedServer.master(command))) {
             String url =

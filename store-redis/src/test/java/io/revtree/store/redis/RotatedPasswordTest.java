@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class RotatedPasswordTest {
     @ParameterizedTest
     @ValueSource(strings = {"jedis", "lettuce"})
     @DisplayName("says that trying again may help, if only a further connection is refused:")
+    @Tag("ci")
     void aFurtherConnectionIsRefusedForAWhile(String client, @TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("password"), password);
         CountDownLatch busy = new CountDownLatch(1);

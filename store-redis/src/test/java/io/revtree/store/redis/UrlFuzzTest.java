@@ -6,8 +6,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreUrl;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 /** Parses any text after {@code redis://}. The result is valid settings or a clear refusal. */
+@Tag("ci")
 class UrlFuzzTest {
 
     @FuzzTest

@@ -11,11 +11,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The system property {@code revtree.kills} sets the number of kills. */
 @DisplayName("After its writer was killed at a random time, a store")
+@Tag("ci")
 class KilledWriterTest {
 
     private static final int KILLS = Integer.getInteger("revtree.kills", Boolean.getBoolean("revtree.long") ? 10 : 4);

@@ -18,12 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.util.Environment;
 
 @DisplayName("With several applications in one process, each with its own class loader,")
 @SuppressWarnings("try") // close is never interrupted here
+@Tag("ci")
 class SeveralClassLoadersTest {
 
     private static final String OPEN_ALREADY = "open in this process already";

@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Several stores of one process")
+@Tag("ci")
 class SeveralStoresTest {
 
     private static final long MIB = 1L << 20;
