@@ -1,10 +1,15 @@
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -12,12 +17,16 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Summary of the XML reports of Surefire and Failsafe that its arguments name. {@code verify} prints it at its end. */
+/**
+ * Summary of the XML reports of Surefire and Failsafe that stdin names, which {@code verify} prints at its end.
+ *
+ * <p>The first argument is a file for the details. A second one names the list of permitted skips; the exit code is then 1 if no test
+ * passed, if one failed, or if one was skipped that is not listed.
+ */
 final class TestReport {
 
-    /** More tests than these with the same reason, such as a missing server, share one line. */
-    private static final int LISTED_ALIKE_MAX = 3;
-
+    private static final int PRINTED_MAX = 8;
+    private static final int SLOWEST_MAX = 20;
     private static final int MESSAGE_CHARS_MAX = 600;
 
     /** Frames that are shown of a failure, and of its innermost cause. */
@@ -27,14 +36,22 @@ final class TestReport {
 
     private final List<Remark> skipped = new ArrayList<>();
     private final List<Remark> failed = new ArrayList<>();
+    private final Map<String, Double> secondsBySuite = new HashMap<>();
+    private final Set<String> modules = new HashSet<>();
     private int passed;
 
-    public static void main(String[] files) throws ParserConfigurationException {
+    public static void main(String[] args) throws IOException, ParserConfigurationException {
         TestReport report = new TestReport();
-        for (String file : files) {
+        for (String file : new String(System.in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+            report.modules.add(file.substring(0, file.indexOf("/target/")));
             report.read(Path.of(file));
         }
-        report.print();
+        boolean isStrict = args.length > 1;
+        if (isStrict) {
+            report.failUnlistedSkips(Path.of(args[1]));
+        }
+        report.print(Path.of(args[0]));
+        System.exit(isStrict && (report.passed == 0 || !report.failed.isEmpty()) ? 1 : 0);
     }
 
     private void read(Path file) throws ParserConfigurationException {
@@ -53,6 +70,7 @@ final class TestReport {
     }
 
     private void add(String suite, Element test) {
+        secondsBySuite.merge(suite, Double.parseDouble("0" + test.getAttribute("time")), Double::sum);
         if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
             skipped.add(new Remark(name(suite, test), reason(skip)));
         } else if (test.getElementsByTagName("failure").item(0) instanceof Element failure) {
@@ -100,22 +118,44 @@ final class TestReport {
                         .collect(Collectors.joining());
     }
 
-    private void print() {
-        System.out.println(skipped.isEmpty() ? "Skipped: nothing." : "Skipped:");
-        Map<String, Long> alike = skipped.stream().collect(Collectors.groupingBy(Remark::text, Collectors.counting()));
-        Set<String> printed = new HashSet<>();
-        for (Remark skip : skipped) {
-            long count = alike.get(skip.text());
-            if (count <= LISTED_ALIKE_MAX) {
-                System.out.println("  " + skip.test() + ": " + skip.text());
-            } else if (printed.add(skip.text())) {
-                System.out.println("  " + count + " tests: " + skip.text());
+    private void failUnlistedSkips(Path list) throws IOException {
+        List<Pattern> permitted = Files.readAllLines(list).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> Pattern.compile(Pattern.quote(line).replace("*", "\\E.*\\Q")))
+                .toList();
+        for (Remark skip : List.copyOf(skipped)) {
+            String line = skip.test() + ": " + skip.text();
+            if (permitted.stream().noneMatch(each -> each.matcher(line).find())) {
+                skipped.remove(skip);
+                failed.add(new Remark(skip.test(), "    skipped, but not listed in " + list + ": " + skip.text()));
             }
         }
-        if (!failed.isEmpty()) {
-            System.out.println("Failed:");
-            failed.forEach(failure -> System.out.println("  " + failure.test() + "\n" + failure.text()));
+    }
+
+    private void print(Path details) throws IOException {
+        List<String> failures =
+                failed.stream().map(each -> "  " + each.test() + "\n" + each.text()).toList();
+        List<String> lines = new ArrayList<>(List.of("Failed:"));
+        lines.addAll(failures);
+        lines.add("Slowest:");
+        secondsBySuite.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(SLOWEST_MAX)
+                .forEach(each -> lines.add(String.format(Locale.ROOT, "%6.1f s %s", each.getValue(), each.getKey())));
+        lines.add("Skipped:");
+        skipped.forEach(skip -> lines.add("  " + skip.test() + ": " + skip.text()));
+        Files.write(details, lines);
+
+        if (modules.isEmpty()) {
+            System.out.println("No test ran.");
+            return;
         }
-        System.out.println("\n" + passed + " passed, " + failed.size() + " failed, " + skipped.size() + " skipped");
+        if (!failures.isEmpty()) {
+            System.out.println("Failed:");
+            failures.stream().limit(PRINTED_MAX).forEach(System.out::println);
+        }
+        System.out.printf(
+                "%d passed, %d failed, %d skipped, in %d %s; %s has the failed, slowest and skipped tests.%n",
+                passed, failed.size(), skipped.size(), modules.size(), modules.size() == 1 ? "module" : "modules", details);
     }
 }

@@ -1,0 +1,160 @@
+# shellcheck shell=bash disable=SC2154,SC2034
+# The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
+
+ci_parts=(lint tests)
+full_parts=(modules servers cassandra faults trees publishing keycloak jdk25 fuzz release)
+container_parts=(tests modules servers cassandra faults trees publishing)
+
+# verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
+verify() {
+    local status=0
+    REVTREE_SKIPS=.ci/skips ./verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
+        "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
+    cp target/verify.log "$logs/$part.maven.log"
+    cp target/tests.txt "$logs/$part.tests.txt"
+    return "$status"
+}
+
+# own_suites PATTERNS ARGUMENT...: runs classes of the module integration-tests in their long form.
+own_suites() {
+    verify -Pfull -pl integration-tests -am -Dmodules.tests.skip -Dsuites.skip -Dsuites.own="$1" "${@:2}"
+}
+
+# quietly NAME COMMAND...: runs a Maven build, and prints only why it fails.
+quietly() {
+    "${@:2}" >"$logs/$1.maven.log" 2>&1 || {
+        "$checkout/.ci/maven-errors" "$logs/$1.maven.log"
+        return 1
+    }
+}
+
+# clone_checkout FOLDER: clones a commit of the present files, by a URL. The clone has only what Git would give to a user.
+clone_checkout() {
+    local origin=$work/$part.git
+    git init -q --bare "$origin"
+    git --git-dir="$origin" --work-tree=. add -A
+    git --git-dir="$origin" --work-tree=. -c user.name=ci -c user.email=ci@localhost commit -q -m 'The checkout'
+    git clone -q "file://$origin" "$1"
+}
+
+# publish ARGUMENT...: publishes a clone into a folder, as a part of another build like a Git submodule.
+publish() {
+    clone_checkout "$work/other/revtree"
+    cat >"$work/other/pom.xml" <<'END'
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>other</groupId>
+  <artifactId>other</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+  <modules>
+    <module>revtree</module>
+  </modules>
+</project>
+END
+    (cd "$work/other" && JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" \
+        quietly deploy mvn -B -ntp -T1C deploy -DskipTests -Dmaven.install.skip \
+        -DaltDeploymentRepository="local::file://$work/repository" "$@")
+}
+
+# Prints the home of JDK 25.
+jdk25() {
+    local home
+    for home in ${REVTREE_JDK25:+"$REVTREE_JDK25"} /usr/lib/jvm/*25*; do
+        [[ -x $home/bin/javac ]] && echo "$home" && return
+    done
+    echo "No JDK 25 is in /usr/lib/jvm: set REVTREE_JDK25 to the home of one." >&2
+    return 1
+}
+
+# The example service has a parent of its own, without these checks.
+part_lint() {
+    local status=0 maven=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
+    clone_checkout "$work/lint"
+    cd "$work/lint" || return
+    chrt --idle -p 0 "$BASHPID"
+    .ci/check-page || status=1
+    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} || status=1
+    javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
+    if command -v actionlint >/dev/null; then
+        actionlint || status=1
+    else
+        echo "The workflows are not checked: actionlint is not installed."
+    fi
+    quietly format "${maven[@]}" spotless:check || status=1
+    quietly lint "${maven[@]}" -T1C test-compile || status=1
+    return "$status"
+}
+
+# The libraries are published for ConsumersIT.
+part_tests() {
+    publish -pl '!:config-cli,!:archives' -Dmaven.javadoc.skip -Dcyclonedx.skip
+    verify -Pci -Drevtree.it.repository="$work/repository"
+}
+
+part_modules() {
+    verify -Pfull -pl '!:integration-tests,!:archives,!:benchmarks'
+}
+
+# Every class that the next parts do not name.
+part_servers() {
+    own_suites '**/*IT.java, !**/it/cassandra/*, !**/histories/*, !**/ConsumersIT.java, !**/ArchivesIT.java'
+}
+
+part_cassandra() {
+    own_suites '**/it/cassandra/*IT.java' -Dforks.own=2 -Dpacking.skip
+}
+
+part_faults() {
+    own_suites '**/histories/*IT.java' -Drevtree.it.rounds=1 -Dpacking.skip
+}
+
+part_publishing() {
+    local home
+    home=$(jdk25)
+    JAVA_HOME=$home publish
+    own_suites '**/ConsumersIT.java, **/ArchivesIT.java' -Drevtree.it.repository="$work/repository" -Drevtree.it.clone="$work/other/revtree"
+}
+
+part_trees() {
+    verify -Pfull -pl integration-tests -am -Dmodules.tests.skip -Dsuites.own=NONE -Dpacking.skip
+}
+
+part_keycloak() {
+    verify -Pfull -pl config-cli -am -Drevtree.it.keycloak -Dtest=NONE -Dit.test=KeycloakIT
+}
+
+# With the compiler and the garbage collector that applications have, which matter to the tests of threads and of memory.
+part_jdk25() {
+    local home suites='io/revtree/behaviours/*Test,!HostileBytesTest,!StarvingTest,RocksDbContractTest'
+    suites+=',LinearizabilityTest,RandomHistoriesTest,GroupCommitTest'
+    home=$(jdk25)
+    JAVA_HOME=$home verify -pl config-core -am -Dtest="$suites" -Drevtree.kills=4 -Dtest.jvm.brief=
+}
+
+# Jazzer fuzzes one target in each JVM, and picks its own seed.
+part_fuzz() {
+    local status=0 file method target
+    while read -r file; do
+        while read -r method; do
+            target=${file#*/src/test/java/}
+            target=${target%.java}#$method
+            echo "$target"
+            JAZZER_FUZZ=1 quietly "fuzz-${file%%/*}-$method" mvn -B -ntp test -pl "${file%%/*}" -am -Denforcer.skip -Dtest="$target" \
+                -Dsurefire.failIfNoSpecifiedTests=false -Drevtree.fuzz=15s "${arguments[@]}" </dev/null || status=1
+        done < <(sed -n '/@FuzzTest/,/ void / s/.* void \([A-Za-z0-9]*\)(.*/\1/p' "$file")
+    done < <(grep -rl @FuzzTest -- */src/test/java)
+    return "$status"
+}
+
+# The first command of the README, and what the workflow of a release does.
+part_release() {
+    clone_checkout "$work/release"
+    cd "$work/release" || return
+    ./revtree demo
+    quietly release .ci/release 0.0.0 https://example.org/revtree
+    .ci/smoke "target/release/revtree-0.0.0-linux-$(uname -m).tar.gz"
+}
