@@ -1,0 +1,34 @@
+# Runs .ci/run on the bare Debian that it provisions. The container is privileged, because the script starts a Docker engine in it.
+name: Debian
+on:
+  workflow_call:
+    inputs:
+      part:
+        description: A part of the full tier; without it, the tier of every change runs.
+        type: string
+        default: ''
+permissions:
+  contents: read
+jobs:
+  run:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+      - env:
+          PART: ${{ inputs.part }}
+        run: >-
+          docker run --rm --init --privileged --shm-size 2g -v /var/lib/docker -e LANG=C.UTF-8
+          -v "$JAVA_HOME:/opt/jdk25:ro" -e REVTREE_JDK25=/opt/jdk25 -v "$PWD:/revtree"
+          debian:12 /revtree/.ci/run ${PART:+--full "$PART"}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-${{ inputs.part || 'ci' }}
+          path: target/ci
