@@ -41,7 +41,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,7 +193,6 @@ class CassandraIT {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("a clock that goes off later is detected before the next moment, and before a write within a minute")
     void aClockThatGoesOffLaterIsDetected() {
         AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);

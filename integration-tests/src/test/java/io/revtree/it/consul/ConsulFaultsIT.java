@@ -28,11 +28,9 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("When a Consul server fails,")
-@Tag("full")
 class ConsulFaultsIT {
 
     private static final String HEAD = "heads/main";

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -143,7 +142,6 @@ class ClusterIT extends RedisServerTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"lettuce", "jedis"})
-    @Tag("full")
     @DisplayName(
             "the store reports that the cluster is down when another node is missing, and continues when it is back")
     void aClusterThatIsDownIsReportedAsSuch(String client) {
