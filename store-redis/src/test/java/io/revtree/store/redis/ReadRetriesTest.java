@@ -9,6 +9,7 @@ import io.revtree.store.StoreUnavailableException;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ class ReadRetriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"jedis", "lettuce"})
     @DisplayName("leaves a server that has fallen silent, before the time for the read is over:")
+    @Tag("ci")
     void leavesASilentServer(String client) throws IOException {
         ScriptedServer.ReplyScript script = (connection, command) -> {
             if (connection == 1 && command.contains(REF)) {
