@@ -1,5 +1,8 @@
 package io.revtree.server;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.server.Server;
@@ -24,7 +27,13 @@ final class DrainingServer extends Server {
     @Override
     protected void doStop() throws Exception {
         try {
-            var unused = Graceful.shutdown(this);
+            // Graceful.shutdown(this) would log under the name of this class, which the level of Jetty's loggers does
+            // not silence.
+            List<Graceful> parts = new ArrayList<>(getContainedBeans(Graceful.class));
+            Collections.reverse(parts);
+            for (Graceful part : parts) {
+                var unused = part.shutdown();
+            }
             CompletableFuture.allOf(
                             getBean(ServerConnector.class).shutdown(),
                             getBean(GracefulHandler.class).shutdown())
