@@ -65,8 +65,8 @@ final class Alignment {
         findOrigins();
         if (!origins.isEmpty()) {
             pairBetweenStaying();
+            findPossibleHeirs();
         }
-        heirs.values().forEach(positions -> positions.removeIf(at -> toBase[at] != NONE));
     }
 
     /** Returns the positions of the elements without a partner that may be a base element without one, in ascending order. */
@@ -116,11 +116,22 @@ final class Alignment {
             return;
         }
         for (int at : open(side, toBase, 0, side.size())) {
-            Collection<Integer> found = resemblance.get().origins(side, at, open::containsKey);
-            origins.put(at, found);
-            found.forEach(content ->
-                    heirs.computeIfAbsent(content, absent -> new ArrayList<>()).add(at));
+            addOrigins(at, resemblance.get().origins(side, at, open::containsKey));
         }
+    }
+
+    /** Relates the elements that are left without partners. Less resemblance suffices here, since it can only add a conflict. */
+    private void findPossibleHeirs() {
+        heirs.clear();
+        for (int at : open(side, toBase, 0, side.size())) {
+            addOrigins(at, originsOf(at).isEmpty() ? resemblance.get().doubtfulOrigins(side, at) : originsOf(at));
+        }
+    }
+
+    private void addOrigins(int sideAt, Collection<Integer> contents) {
+        origins.put(sideAt, contents);
+        contents.forEach(content ->
+                heirs.computeIfAbsent(content, absent -> new ArrayList<>()).add(sideAt));
     }
 
     /** Returns the positions in a range whose elements have no partner, and could still get one. */

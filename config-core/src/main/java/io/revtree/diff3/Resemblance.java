@@ -70,6 +70,22 @@ final class Resemblance {
         return origins;
     }
 
+    /** Returns the contents of the base of whose marks an element has at least half. That is too little to pair the two. */
+    List<Integer> doubtfulOrigins(Version side, int at) {
+        Map<Integer, Double> keptWeights = new HashMap<>();
+        for (long leaf : side.leaves(at).weights.keySet()) {
+            Integer baseAt = positions.get(marks.getOrDefault(leaf, SHARED));
+            if (baseAt != null && Objects.equals(base.keys[baseAt], side.keys[at])) {
+                keptWeights.merge(
+                        base.contents[baseAt], base.leaves(baseAt).weights.getOrDefault(leaf, 0.0), Double::sum);
+            }
+        }
+        return keptWeights.entrySet().stream()
+                .filter(kept -> 2 * kept.getValue() >= markWeights.getOrDefault(kept.getKey(), 0.0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Returns whether an element of a side resembles one of the base. */
     boolean holds(int baseAt, Version side, int sideAt) {
         if (!Objects.equals(base.keys[baseAt], side.keys[sideAt])) {

@@ -89,6 +89,8 @@ class ElementMergeTest {
             an equal one moved            | a b a | b a a             | a b a,retries=2 | [0]
             equal ones edited in place    | a a   | a,timeout=1 a     | a a,retries=2   | a,timeout=1 a,retries=2
             a move with an edit           | a b c | b c a,timeout=1   | a,retries=2 b c | [0]
+            moved, half edited, removed   | a,timeout=1 b | b a,cluster=x,timeout=2 | b | [0]
+            moved, all common fields edited | a,cluster=x,timeout=1 b,cluster=x,timeout=1 | b,cluster=x,timeout=1 a,timeout=2 | b,cluster=x,timeout=1 | [0]
             a swap with edits             | a b   | b,timeout=1 a,timeout=1 | a,retries=2 b | [0]
             two edited copies             | a     | a,name=x a,timeout=1 | a,retries=2  | [0]
             most fields changed           | a b   | n,cluster=to-a b  | a,retries=2 b   | [0]
