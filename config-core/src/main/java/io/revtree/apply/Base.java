@@ -12,6 +12,7 @@ import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
+import io.revtree.history.HistoryCuts;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.TagRef;
 import io.revtree.repository.Repository;
@@ -84,6 +85,7 @@ final class Base {
                 .filter(Receipt::getHasDeadline)
                 .toList();
         List<TakeBack> found = new ArrayList<>();
+        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
         Iterator<CommitObject> commits = repository.commits().firstParents(head, anchor.sequence(), 1);
         while (!waiting.isEmpty() && commits.hasNext()) {
             CommitObject commit = commits.next();
@@ -214,6 +216,7 @@ final class Base {
     /** Returns false for a commit of a deleted branch with the same name, as long as that can be told. */
     private boolean isInHistory(BlobId id) {
         Commits commits = repository.commits();
+        HistoryCuts unused = commits.reloadCuts(); // another process may have pruned
         CommitObject commit = commits.find(id);
         return commit == null
                 || commits.descendsFrom(head, commit)

@@ -24,6 +24,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,18 @@ public final class Commits {
             return PruneRetry.read("history", source.cuts(), source::reload, reading);
         } catch (CorruptObjectException e) {
             throw missing(commit, e);
+        }
+    }
+
+    /**
+     * Runs a search among ancestors. Outdated cuts can lead it to a pruned commit that is still cached, or not collected yet, and whose
+     * parents are gone. The search then starts once more, by the cuts that this fault has reloaded.
+     */
+    private <R extends @Nullable Object> R search(Supplier<R> walk) {
+        try {
+            return walk.get();
+        } catch (PrunedRevisionException e) {
+            return walk.get();
         }
     }
 
@@ -227,11 +240,13 @@ public final class Commits {
      * pruned.
      */
     public boolean isFirstParentAncestor(CommitObject older, CommitObject newer) {
-        CommitObject at = newer;
-        while (at != null && at.sequence() > older.sequence()) {
-            at = back(at, older.sequence());
-        }
-        return at != null && at.id().equals(older.id());
+        return search(() -> {
+            CommitObject at = newer;
+            while (at != null && at.sequence() > older.sequence()) {
+                at = back(at, older.sequence());
+            }
+            return at != null && at.id().equals(older.id());
+        });
     }
 
     /**
@@ -244,14 +259,16 @@ public final class Commits {
 
     /** Returns whether one of these commits is {@code older} or descends from it. */
     public boolean anyDescendsFrom(Collection<CommitObject> these, CommitObject older) {
-        Iterator<CommitObject> walk = new CommitIterator(this, these);
-        while (walk.hasNext()) {
-            int order = NEWEST_FIRST.compare(walk.next(), older);
-            if (order >= 0) {
-                return order == 0;
+        return search(() -> {
+            Iterator<CommitObject> walk = new CommitIterator(this, these);
+            while (walk.hasNext()) {
+                int order = NEWEST_FIRST.compare(walk.next(), older);
+                if (order >= 0) {
+                    return order == 0;
+                }
             }
-        }
-        return false;
+            return false;
+        });
     }
 
     /**
@@ -261,15 +278,17 @@ public final class Commits {
      * @throws PrunedRevisionException if the ancestor was pruned
      */
     public CommitObject ancestor(CommitObject from, long sequence) {
-        CommitObject at = from;
-        while (at.sequence() > sequence) {
-            CommitObject next = back(at, sequence);
-            if (next == null || next.sequence() < sequence) {
-                throw pruned("the commit with the sequence " + sequence, at, next);
+        return search(() -> {
+            CommitObject at = from;
+            while (at.sequence() > sequence) {
+                CommitObject next = back(at, sequence);
+                if (next == null || next.sequence() < sequence) {
+                    throw pruned("the commit with the sequence " + sequence, at, next);
+                }
+                at = next;
             }
-            at = next;
-        }
-        return at;
+            return at;
+        });
     }
 
     /**
@@ -279,24 +298,26 @@ public final class Commits {
      */
     @Nullable
     public CommitObject latestAt(CommitObject from, long time) {
-        CommitObject at = from;
-        while (at.time() > time) {
-            CommitObject far = skipPointer(at, 0);
-            if (far != null && far.time() > time) {
-                at = far;
-                continue;
+        return this.<@Nullable CommitObject>search(() -> {
+            CommitObject at = from;
+            while (at.time() > time) {
+                CommitObject far = skipPointer(at, 0);
+                if (far != null && far.time() > time) {
+                    at = far;
+                    continue;
+                }
+                CommitObject next = parent(at);
+                if (next == null && at.sequence() == 0) {
+                    return null;
+                }
+                boolean goneBetween = next == null || next.sequence() < at.sequence() - 1;
+                if (goneBetween && (next == null || next.time() <= time)) {
+                    throw pruned("the state of the branch at " + CommitObject.instant(time), at, next);
+                }
+                at = Objects.requireNonNull(next);
             }
-            CommitObject next = parent(at);
-            if (next == null && at.sequence() == 0) {
-                return null;
-            }
-            boolean goneBetween = next == null || next.sequence() < at.sequence() - 1;
-            if (goneBetween && (next == null || next.time() <= time)) {
-                throw pruned("the state of the branch at " + CommitObject.instant(time), at, next);
-            }
-            at = Objects.requireNonNull(next);
-        }
-        return at;
+            return at;
+        });
     }
 
     /**
@@ -305,12 +326,14 @@ public final class Commits {
      * @param isOldEnough a test that, once true, is true for all ancestors
      */
     public @Nullable CommitObject newestKept(CommitObject from, Predicate<CommitObject> isOldEnough) {
-        CommitObject at = from;
-        while (at != null && !isOldEnough.test(at)) {
-            CommitObject far = skipPointer(at, 0);
-            at = far != null && !isOldEnough.test(far) ? far : parent(at);
-        }
-        return at;
+        return this.<@Nullable CommitObject>search(() -> {
+            CommitObject at = from;
+            while (at != null && !isOldEnough.test(at)) {
+                CommitObject far = skipPointer(at, 0);
+                at = far != null && !isOldEnough.test(far) ? far : parent(at);
+            }
+            return at;
+        });
     }
 
     private static PrunedRevisionException pruned(String what, CommitObject above, @Nullable CommitObject below) {
