@@ -126,11 +126,11 @@ final class FreeForm {
             return opaque;
         }
         Value.Builder value = Value.newBuilder();
+        if (json instanceof JsonArray || OpaqueForm.bytes(json, ListValue.getDescriptor()) != null) {
+            return value.setListValue(list(json, depth)).build();
+        }
         if (json instanceof JsonObject) {
             return value.setStructValue(struct(json, depth)).build();
-        }
-        if (json instanceof JsonArray) {
-            return value.setListValue(list(json, depth)).build();
         }
         if (!(json instanceof JsonPrimitive primitive)) {
             return value.setNullValue(NullValue.NULL_VALUE).build();

@@ -8,6 +8,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.Struct;
@@ -130,6 +131,17 @@ class JsonCodecTest {
                 .putFields("@base64", Value.newBuilder().setStringValue("AA==").build())
                 .build();
         assertShown(WellKnown.newBuilder().setStruct(struct), "{\"struct\":" + opaque(struct) + "}");
+    }
+
+    @Test
+    void aFreeListWithUnknownFieldsStaysAList() {
+        ListValue list = ListValue.newBuilder()
+                .setUnknownFields(
+                        UnknownFieldSet.newBuilder().mergeVarintField(9, 1).build())
+                .build();
+        Struct.Builder struct = Struct.newBuilder()
+                .putFields("a", Value.newBuilder().setListValue(list).build());
+        assertShown(WellKnown.newBuilder().setStruct(struct), "{\"struct\":{\"a\":" + opaque(list) + "}}");
     }
 
     @Test
