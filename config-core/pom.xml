@@ -174,6 +174,21 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <!-- The plugin would add the packages that are exported to named modules. They are internal, and crash Javadoc 17. -->
+          <sourceFileIncludes>
+            <include>module-info.java</include>
+            <include>io/revtree/*.java</include>
+            <include>io/revtree/folder/*.java</include>
+            <include>io/revtree/options/*.java</include>
+            <include>io/revtree/spi/*.java</include>
+            <include>io/revtree/status/*.java</include>
+          </sourceFileIncludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
