@@ -102,7 +102,9 @@ class JsonSyntaxErrorTest {
             try {
                 assertThat(CODEC.read(text.toString(), Struct.getDescriptor())).isNotNull();
             } catch (InvalidJsonException e) {
-                assertThat(e.getMessage()).as("seed %d: %s", seed, text).matches("(?s)line 1(, |: ).+: .+");
+                assertThat(e.getMessage())
+                        .as("seed %d: %s", seed, text)
+                        .matches("(?s)line 1(, |: ).+(: .+| stands twice in one object)");
             }
         }
     }

@@ -28,6 +28,12 @@ class NodeFuzzTest {
         try {
             Tree tree = Tree.load(TREES.freshContext(), object.id(), null);
             Message whole = tree.read(ConfigPath.ROOT, -1);
+            // Own fields may have any number (docs/format.md 2.3). Values under that of a child field need not be valid
+            // children.
+            if (tree.read(ConfigPath.ROOT, 0).getAllFields().keySet().stream()
+                    .anyMatch(field -> tree.root().type().child(field.getNumber()) != null)) {
+                return;
+            }
             // A readable node can be written again: with the same content, but perhaps in other bytes.
             Tree again = TREES.write(Tree.of(TREES.freshContext(), whole), null);
             assertThat(again.read(ConfigPath.ROOT, -1)).isEqualTo(whole);

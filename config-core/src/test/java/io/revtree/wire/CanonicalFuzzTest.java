@@ -65,6 +65,7 @@ class CanonicalFuzzTest {
         } catch (CorruptObjectException e) {
             assertThat(e).hasMessageContaining("offset");
         }
-        assertThat(writer.toByteArray()).startsWith(Arrays.copyOf(bytes, whole));
+        assertThat(writer.size()).isGreaterThanOrEqualTo(whole);
+        assertThat(Arrays.copyOf(writer.toByteArray(), whole)).isEqualTo(Arrays.copyOf(bytes, whole));
     }
 }

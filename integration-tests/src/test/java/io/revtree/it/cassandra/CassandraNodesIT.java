@@ -113,8 +113,11 @@ class CassandraNodesIT {
             workload.awaitMore(10);
             Server killed = servers().nodes().get(0);
             killed.kill();
-            workload.awaitMore(5);
-            killed.start();
+            try {
+                workload.awaitMore(5);
+            } finally {
+                killed.start();
+            }
             workload.awaitMore(10);
             Server paused = servers().nodes().get(1);
             paused.pause();
@@ -173,10 +176,11 @@ class CassandraNodesIT {
             Publisher publisher = new Publisher(store);
             publisher.publish(5);
             servers().nodes().forEach(Server::kill);
-            assertThat(catchThrowable(() -> store.readRef(REF)))
-                    .isInstanceOf(StoreUnavailableException.class)
-                    .hasMessageContaining("check that the server");
+            Throwable fault = catchThrowable(() -> store.readRef(REF));
             servers().nodes().forEach(Server::start);
+            assertThat(fault)
+                    .isInstanceOf(StoreUnavailableException.class)
+                    .hasMessageFindingMatch("check that (they run|the server runs)");
             publisher.publish(5);
             publisher.assertAllThere();
         }

@@ -53,8 +53,9 @@ class TlsIT {
     @ParameterizedTest(name = "on {0}")
     @EnumSource(names = {"REDIS_TLS_ACL", "REDIS_MUTUAL_TLS", "CASSANDRA", "CASSANDRA_THREE", "CONSUL", "ETCD"})
     void aServerWithAnUntrustedAuthorityIsRefusedAndNamed(Topology topology) {
-        String url =
-                url(topology).replaceFirst("ca=[^&]*&?", topology.name().startsWith("CASSANDRA") ? "tls=true&" : "");
+        String url = topology.name().startsWith("CASSANDRA")
+                ? url(topology).replaceFirst("ca=[^&]*", "tls=true")
+                : url(topology).replaceFirst("ca=[^&]*&?", "");
 
         assertThatThrownBy(() -> KvStores.open(url).close())
                 .isInstanceOf(StoreException.class)
