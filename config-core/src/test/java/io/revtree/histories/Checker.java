@@ -108,6 +108,41 @@ public final class Checker {
         }
     }
 
+    /**
+     * Checks a store whose readers can see a commit that a failover then loses. The model lacks the states that such readers acted on,
+     * so this checks only that all trees are whole, that acknowledged transactions are in the log once, and that refused ones are not.
+     */
+    public void checkDurability(ConfigRoot root) {
+        logs.read(root);
+        Map<TransactionId, CommitId> commits = new HashMap<>();
+        logs.byBranch()
+                .values()
+                .forEach(log -> log.forEach(commit -> commits.put(commit.transactionId(), commit.id())));
+        for (Journal journal : journals) {
+            for (Request request : journal.requests()) {
+                Outcome outcome = journal.outcome(request);
+                CommitId commit = commits.get(request.id());
+                if (commit != null) {
+                    landed.put(commit, request);
+                    assertThat(mayHaveLanded(outcome))
+                            .as("%s: %s landed, but was told %s", what, request, outcome)
+                            .isTrue();
+                } else if (request.id() != null && outcome != null && outcome.isAnswered()) {
+                    assertThat(changesAnyHead(request))
+                            .as("%s: %s was acknowledged, and is lost", what, request)
+                            .isFalse();
+                }
+            }
+        }
+    }
+
+    /** Returns whether a transaction ends by writing its own name, which no other request writes. */
+    private static boolean changesAnyHead(Request request) {
+        Request.Made last = request.edits().get(request.edits().size() - 1);
+        return request.kind() == Request.Kind.COUNT
+                || (last.refusal() == null && last.edit().toString().contains(request.name()));
+    }
+
     /** Returns how many requests landed. */
     public int landed() {
         return landed.size();

@@ -454,4 +454,17 @@ class CheckerTest {
         refusedHooked(deaf, "calls of the after hook of root r");
         checkHooked(hooking);
     }
+
+    @Test
+    void theCheckOfDurabilityFindsALostTransactionAmongRandomOnes() {
+        new Writer("w", "r", root, List.of(root), journal, 1).run(300);
+        Checker checker = new Checker("seed 1", false, List.of(journal));
+        checker.checkDurability(root);
+
+        Request lost =
+                request("fifth", Kind.TRANSACTION, TransactionId.random(), version("a0", "fifth"), 15, 16, head());
+        journal.requested(lost);
+        journal.answered(lost, new Outcome(Outcome.Kind.DONE, head(), Set.of(), 17, seen()));
+        assertThatThrownBy(() -> checker.checkDurability(root)).hasMessageContainingAll("fifth", "is lost");
+    }
 }

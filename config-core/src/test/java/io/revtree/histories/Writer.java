@@ -267,14 +267,14 @@ public final class Writer {
                 tries.add(request);
                 journal.requested(request);
             });
-            tellLast(branch, tries, Outcome.Kind.DONE);
+            tellLast(branch, tries, Outcome.Kind.DONE, Set.of());
         } catch (UnknownOutcomeException e) {
-            tellLast(branch, tries, doubt(branch, tries.get(tries.size() - 1)));
+            tellLast(branch, tries, doubt(branch, tries.get(tries.size() - 1)), Set.of(e.toString()));
         } catch (MergeConflictException
                 | ContentionException
                 | CommitWithdrawnException
                 | StoreUnavailableException e) {
-            tellLast(branch, tries, Outcome.Kind.FAILED);
+            tellLast(branch, tries, Outcome.Kind.FAILED, Set.of(e.toString()));
         }
     }
 
@@ -283,10 +283,10 @@ public final class Writer {
         return text.isEmpty() ? 0 : Long.parseLong(text.substring(0, text.indexOf(' ')));
     }
 
-    private void tellLast(ConfigBranch branch, List<Request> tries, Outcome.Kind last) {
+    private void tellLast(ConfigBranch branch, List<Request> tries, Outcome.Kind last, Set<String> detail) {
         for (int i = 0; i < tries.size(); i++) {
             Outcome.Kind kind = i == tries.size() - 1 ? last : Outcome.Kind.FAILED;
-            tell(branch, tries.get(i), kind, null, Set.of());
+            tell(branch, tries.get(i), kind, null, detail);
         }
     }
 

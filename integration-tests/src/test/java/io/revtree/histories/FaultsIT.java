@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Processes write at random while their servers are killed, paused, cut off and filled up. Afterwards {@link Checker}
  * finds every acknowledged commit once, no partial commit, and commits of unknown outcome either completely or not at
  * all. All processes continue without help. Under Sentinel, a failover may lose writes that only the master has
- * acknowledged, so the URL asks for a replica too.
+ * acknowledged, so the URL asks for a replica too. Readers still see such writes, so only durability is checked there.
  */
 class FaultsIT {
 
@@ -120,7 +120,7 @@ class FaultsIT {
                         fill(nodes.get(0), writers);
                     }
                 }
-                check(what, url, writers.end());
+                check(topology, what, url, writers.end());
             }
         }
     }
@@ -199,11 +199,15 @@ class FaultsIT {
         writers.awaitAll(SOME);
     }
 
-    private static void check(String what, String url, List<Journal> journals) {
+    private static void check(Topology topology, String what, String url, List<Journal> journals) {
         try (KvStore store = KvStores.open(url);
                 ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
             Checker checker = new Checker(what, false, journals);
-            checker.check(root);
+            if (topology == Topology.REDIS_SENTINEL) {
+                checker.checkDurability(root);
+            } else {
+                checker.check(root);
+            }
             assertThat(checker.landed()).as(what).isGreaterThan(PROCESSES * SOME);
             if (LONG) {
                 System.out.println(what + ": " + checker.landed() + " commits landed in " + ROUNDS
