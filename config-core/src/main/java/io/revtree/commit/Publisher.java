@@ -11,6 +11,7 @@ import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
 import io.revtree.thread.SystemCalls;
@@ -247,6 +248,9 @@ final class Publisher {
                 return store.publish(rest, ref, base.value(), target.value());
             } catch (UnknownOutcomeException e) {
                 doubt = e;
+                if (e instanceof UnacknowledgedWriteException) {
+                    throw e;
+                }
                 return false;
             }
         }

@@ -13,6 +13,7 @@ import io.revtree.object.ObjectReader;
 import io.revtree.object.StoredObject;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
 import io.revtree.thread.SystemCalls;
@@ -169,6 +170,8 @@ public final class HistoryCutsRef implements HistoryCutsSource {
                     return Outcome.REPLACED;
                 }
                 return doubt ? Outcome.UNKNOWN : Outcome.LOST;
+            } catch (UnacknowledgedWriteException e) {
+                throw e;
             } catch (UnknownOutcomeException e) {
                 doubt = true;
             }

@@ -2,6 +2,7 @@ package io.revtree.refs;
 
 import io.revtree.ContentionException;
 import io.revtree.store.KvStore;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
 import java.util.ArrayList;
@@ -27,20 +28,7 @@ public final class RefWriter {
      * @return false if the ref exists already
      */
     public boolean create(String ref, byte[] value) {
-        boolean doubt = false;
-        Retries tries = new Retries(TRIES_MAX);
-        while (tries.next()) {
-            try {
-                if (store.compareAndSetRef(ref, null, value)) {
-                    return true;
-                }
-                // After a lost answer, the value found may be the one that this call wrote.
-                return doubt && Arrays.equals(store.readRef(ref), value);
-            } catch (UnknownOutcomeException e) {
-                doubt = true;
-            }
-        }
-        throw contention(ref);
+        return move(ref, null, value);
     }
 
     /**
@@ -55,18 +43,18 @@ public final class RefWriter {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] value = values.get();
-            try {
-                if (store.compareAndSetRef(ref, null, value)) {
-                    return value;
-                }
+            Answer answer = send(ref, null, value);
+            if (answer == Answer.MOVED) {
+                return value;
+            }
+            if (answer == Answer.REFUSED) {
                 byte[] current = unanswered.isEmpty() ? null : store.readRef(ref);
                 return unanswered.stream()
                         .filter(each -> Arrays.equals(each, current))
                         .findFirst()
                         .orElse(null);
-            } catch (UnknownOutcomeException e) {
-                unanswered.add(value);
             }
+            unanswered.add(value);
         }
         throw contention(ref);
     }
@@ -77,18 +65,16 @@ public final class RefWriter {
      * @param next a value that no other call ever writes; null to delete the ref
      * @return false if the ref does not hold the expected value any more
      */
-    public boolean move(String ref, byte[] expected, byte @Nullable [] next) {
+    public boolean move(String ref, byte @Nullable [] expected, byte @Nullable [] next) {
         boolean doubt = false;
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
-            try {
-                if (store.compareAndSetRef(ref, expected, next)) {
-                    return true;
-                }
-                return doubt && Arrays.equals(store.readRef(ref), next);
-            } catch (UnknownOutcomeException e) {
-                doubt = true;
+            Answer answer = send(ref, expected, next);
+            if (answer != Answer.LOST) {
+                // After a lost answer, the value found may be the one that this call wrote.
+                return answer == Answer.MOVED || (doubt && Arrays.equals(store.readRef(ref), next));
             }
+            doubt = true;
         }
         throw contention(ref);
     }
@@ -98,7 +84,7 @@ public final class RefWriter {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             byte[] held = store.readRef(ref);
-            if (Arrays.equals(held, value) || moved(ref, held, value)) {
+            if (Arrays.equals(held, value) || send(ref, held, value) == Answer.MOVED) {
                 return;
             }
         }
@@ -125,19 +111,27 @@ public final class RefWriter {
             }
             found = true;
             seen.run();
-            if (moved(ref, held, null)) {
+            if (send(ref, held, null) == Answer.MOVED) {
                 return true;
             }
         }
         throw contention(ref);
     }
 
-    /** Returns false if the ref was not moved or the answer was lost. The next read shows which. */
-    private boolean moved(String ref, byte @Nullable [] held, byte @Nullable [] next) {
+    private enum Answer {
+        MOVED,
+        REFUSED,
+        /** The next read shows whether the ref was moved. */
+        LOST
+    }
+
+    private Answer send(String ref, byte @Nullable [] expected, byte @Nullable [] next) {
         try {
-            return store.compareAndSetRef(ref, held, next);
+            return store.compareAndSetRef(ref, expected, next) ? Answer.MOVED : Answer.REFUSED;
+        } catch (UnacknowledgedWriteException e) {
+            throw e;
         } catch (UnknownOutcomeException e) {
-            return false;
+            return Answer.LOST;
         }
     }
 

@@ -6,6 +6,7 @@ import io.revtree.UnreadableTreeException;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.store.KvStore;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
 import java.util.Arrays;
@@ -107,6 +108,8 @@ public final class MetaRef {
                 if (store.compareAndSetRef(StoreMeta.REF, value, next)) {
                     return true;
                 }
+            } catch (UnacknowledgedWriteException e) {
+                throw e;
             } catch (UnknownOutcomeException e) {
                 // The next read shows whether it landed.
             }

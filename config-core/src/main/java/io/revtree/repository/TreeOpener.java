@@ -33,6 +33,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
 import io.revtree.tree.Tree;
@@ -194,6 +195,8 @@ public final class TreeOpener {
                 if (store.publish(rest, StoreMeta.REF, null, value)) {
                     return landed(meta, batch);
                 }
+            } catch (UnacknowledgedWriteException e) {
+                throw e;
             } catch (UnknownOutcomeException | StoreUnavailableException e) {
                 last = last instanceof UnknownOutcomeException ? last : e;
             }

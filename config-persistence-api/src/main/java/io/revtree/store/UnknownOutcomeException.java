@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a write was sent but its answer was lost. The write may have happened completely, partly (for several
  * blobs) or not at all, and may still happen. To find out, read. Do not repeat a compare-and-set after this exception
  * if you take {@code false} to mean that someone else has won.
+ *
+ * @see UnacknowledgedWriteException
  */
 public class UnknownOutcomeException extends StoreException {
 

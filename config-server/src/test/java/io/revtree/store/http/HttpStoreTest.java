@@ -12,7 +12,9 @@ import io.revtree.store.KvStores;
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
+import io.revtree.store.tck.ForwardingStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -126,6 +129,32 @@ class HttpStoreTest {
         try (KvStore store = impatient()) {
             assertThatThrownBy(() -> store.compareAndSetRef("heads/x", null, new byte[1]))
                     .isInstanceOf(UnknownOutcomeException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnknownOutcomeOfTheServersStoreKeepsItsKind(boolean isUnacknowledged) {
+        UnknownOutcomeException fault = isUnacknowledged
+                ? new UnacknowledgedWriteException("no replica", null)
+                : new UnknownOutcomeException("no answer");
+        StoreService service = new StoreService(new ForwardingStore(served) {
+            @Override
+            public boolean compareAndSetRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
+                throw fault;
+            }
+        });
+        on("move", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                service.answer("move", exchange.getRequestBody(), exchange.getResponseBody(), () -> true);
+            }
+        });
+
+        try (KvStore store = KvStores.open(url)) {
+            assertThatThrownBy(() -> store.compareAndSetRef("heads/x", null, new byte[1]))
+                    .hasSameClassAs(fault)
+                    .hasMessage(fault.getMessage());
         }
     }
 

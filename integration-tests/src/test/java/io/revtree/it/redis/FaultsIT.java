@@ -16,6 +16,7 @@ import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -367,7 +368,7 @@ class FaultsIT extends RedisServerTestBase {
     void aWriteWithoutEnoughAcknowledgementsHasAnUnknownOutcome(String client) {
         KvStore store = open(UrlOptions.with(UrlOptions.with(url(client), "ack=replica:1"), "requestTimeout=6s"));
         assertThatThrownBy(() -> store.publish(Blobs.of(0, 1, 100), REF, null, bytes("one")))
-                .isInstanceOf(UnknownOutcomeException.class)
+                .isInstanceOf(UnacknowledgedWriteException.class)
                 .hasMessageContaining("ack=replica:1");
         assertThat(store.readRef(REF)).isEqualTo(bytes("one"));
         assertThat(store.compareAndSetRef(REF, null, bytes("two")))

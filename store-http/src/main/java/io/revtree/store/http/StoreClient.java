@@ -2,6 +2,7 @@ package io.revtree.store.http;
 
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -89,7 +90,7 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
             }
             int code = in.readUnsignedByte();
             if (code != StoreFrames.OK) {
-                RuntimeException fault = fault(code, StoreFrames.readText(in));
+                RuntimeException fault = readFault(code, in);
                 in.transferTo(OutputStream.nullOutputStream()); // so that the connection stays
                 throw fault;
             }
@@ -100,10 +101,14 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
         }
     }
 
-    private static RuntimeException fault(int code, String message) {
+    private static RuntimeException readFault(int code, DataInputStream in) throws IOException {
+        String message = StoreFrames.readText(in);
         return switch (code) {
             case StoreFrames.UNAVAILABLE -> new StoreUnavailableException(message);
-            case StoreFrames.UNKNOWN_OUTCOME -> new UnknownOutcomeException(message, null);
+            case StoreFrames.UNKNOWN_OUTCOME ->
+                in.read() == StoreFrames.UNACKNOWLEDGED
+                        ? new UnacknowledgedWriteException(message, null)
+                        : new UnknownOutcomeException(message, null);
             case StoreFrames.INVALID -> new IllegalArgumentException(message);
             default -> new StoreException(message);
         };

@@ -7,6 +7,7 @@ import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -131,6 +132,9 @@ public final class StoreService {
             fail(out, StoreFrames.UNAVAILABLE, e);
         } catch (UnknownOutcomeException e) {
             fail(out, StoreFrames.UNKNOWN_OUTCOME, e);
+            if (e instanceof UnacknowledgedWriteException) {
+                out.writeByte(StoreFrames.UNACKNOWLEDGED);
+            }
         } catch (StoreException e) {
             fail(out, StoreFrames.REFUSED, e);
         } catch (IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import io.revtree.store.HostPort;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.TlsSettings;
+import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -43,13 +44,14 @@ final class Faults {
         if (!e.sent()) {
             return reading(e);
         }
-        return new UnknownOutcomeException(
-                "the answer of Redis at " + e.server() + " to a write was lost (" + e.reason()
-                        + "); it may have been written or not, read to find out; if the server needs longer than "
-                        + settings.requestTimeout().toMillis()
-                        + " ms, raise requestTimeout; if it closes the connection"
-                        + " at large values, raise its proto-max-bulk-len",
-                e);
+        boolean needsAck = settings.ack() != null;
+        String message = "the answer of Redis at " + e.server() + " to a write was lost (" + e.reason()
+                + "); it may have been written or not, "
+                + (needsAck ? "and a failover may lose it" : "read to find out")
+                + "; if the server needs longer than "
+                + settings.requestTimeout().toMillis()
+                + " ms, raise requestTimeout; if it closes the connection at large values, raise its proto-max-bulk-len";
+        return needsAck ? new UnacknowledgedWriteException(message, e) : new UnknownOutcomeException(message, e);
     }
 
     private StoreException unreachable(RequestFailedException e) {
@@ -165,8 +167,10 @@ final class Faults {
                 ? "a crash or a failover may lose it; check that the servers run and keep up, each with appendonly"
                         + " yes and appendfsync always or everysec"
                 : "a failover may lose it; check that the replicas run and keep up";
-        return new UnknownOutcomeException("Redis at " + server + " has a write that was not acknowledged as ack=" + ack
-                + " requires within " + ack.timeout().toMillis() + " ms (" + received + "); " + remedy);
+        return new UnacknowledgedWriteException(
+                "Redis at " + server + " has a write that was not acknowledged as ack=" + ack + " requires within "
+                        + ack.timeout().toMillis() + " ms (" + received + "); " + remedy,
+                null);
     }
 
     /** Returns the exception for a server that does not support the option {@code ack}. */
