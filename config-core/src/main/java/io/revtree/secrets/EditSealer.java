@@ -87,7 +87,8 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
             if (value.isSealed()) {
                 return value.bytes();
             }
-            Deque<ByteString> kept = equal.get(value.withContext());
+            Deque<ByteString> kept =
+                    value.kind() == SecretValue.Kind.UNREADABLE ? null : equal.get(value.withContext());
             ByteString text = kept == null || kept.isEmpty() ? sealing.seal(secrets, value) : kept.remove();
             texts.put(spelling(value.field()), new Sealed(value, text));
             return text;

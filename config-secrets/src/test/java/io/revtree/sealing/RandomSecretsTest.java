@@ -16,6 +16,7 @@ import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.MergeChoice;
 import io.revtree.Schema;
+import io.revtree.SecretException;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
 import io.revtree.store.KvStore;
@@ -135,6 +136,24 @@ class RandomSecretsTest {
                 }
             }
             assertThat(stored).isPositive();
+        }
+    }
+
+    @Test
+    void damagedBytesThatEqualTheStoredSecretAreRefused(@TempDir Path folder) {
+        try (Fleets fleets = new Fleets(folder)) {
+            fleets.create();
+            ConfigRoot root = fleets.keyHolder();
+            Any whole = Any.pack(Device.newBuilder().putTokens("api", "s").build());
+            root.update(A, device("a").setExtension(whole).build());
+            byte[] bytes = whole.getValue().toByteArray();
+            bytes[bytes.length - 2] = 0; // the length of the secret, which then stands outside its field
+            Any damaged = whole.toBuilder().setValue(ByteString.copyFrom(bytes)).build();
+
+            assertThat(catchThrowable(() ->
+                            root.update(A, device("a").setExtension(damaged).build())))
+                    .isInstanceOf(SecretException.class)
+                    .hasMessageContaining("tokens");
         }
     }
 }
