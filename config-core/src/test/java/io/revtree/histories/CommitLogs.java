@@ -101,12 +101,20 @@ final class CommitLogs implements Effect.States {
     }
 
     Commit commit(CommitId id) {
-        return Objects.requireNonNull(commits.get(id), () -> what + ": no log has commit " + id);
+        return logged(commits, id);
+    }
+
+    private <V> V logged(Map<CommitId, V> values, CommitId commit) {
+        V value = values.get(commit);
+        if (value == null) {
+            throw new AssertionError(what + ": no log has commit " + commit);
+        }
+        return value;
     }
 
     @Override
     public Value of(CommitId commit) {
-        return Objects.requireNonNull(trees.get(commit), () -> what + ": no log has commit " + commit);
+        return logged(trees, commit);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.revtree.simulation;
 
 import io.revtree.ConfigRoot;
+import io.revtree.CorruptObjectException;
 import io.revtree.histories.Journal;
 import io.revtree.simulation.EditingProcess.Budget;
 import io.revtree.simulation.Faults.CurrentRates;
@@ -64,7 +65,11 @@ final class Simulation {
 
     private void run() throws InterruptedException {
         scheduler.run(this::runProcesses);
-        new Audit("seed " + seed, plan, state, journal, expectedRefs, now()).check();
+        try {
+            new Audit("seed " + seed, plan, state, journal, expectedRefs, now()).check();
+        } catch (CorruptObjectException e) {
+            throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+        }
     }
 
     /** Runs a task in a thread that belongs to no process. */
