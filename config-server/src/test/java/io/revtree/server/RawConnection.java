@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -51,7 +52,7 @@ final class RawConnection implements AutoCloseable {
         while (read.indexOf(text, read.length() - text.length()) < 0) {
             int next = in.read();
             if (next < 0) {
-                throw new IOException("the connection ended after " + read);
+                throw new EOFException("the connection ended after " + read);
             }
             read.append((char) next);
         }

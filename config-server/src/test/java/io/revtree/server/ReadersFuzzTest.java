@@ -13,6 +13,7 @@ import io.revtree.server.transport.SchemaTypes;
 import io.revtree.store.KvStore;
 import io.revtree.v1.TreeProtos;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -209,6 +210,10 @@ class ReadersFuzzTest {
                             "/grpc.health.v1.Health/Check",
                             "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo"));
 
+            // Only the library sees the frames of reflection. It answers a broken one with INTERNAL or UNKNOWN, or
+            // aborts the stream.
+            boolean isForLibrary = path.contains("Reflection") && !Arrays.equals(body, frame);
+
             // HTTP/1.1 has the status as text, in the headers or in the trailers.
             try (RawConnection client = new RawConnection(network.server.uri())) {
                 client.request(
@@ -218,12 +223,11 @@ class ReadersFuzzTest {
                                 "Content-Length: " + body.length)
                         .send(body)
                         .readTo("grpc-status: ");
-
-                // Only the library sees the frames of reflection. It answers a broken one with INTERNAL or UNKNOWN.
-                boolean isForLibrary = path.contains("Reflection") && !Arrays.equals(body, frame);
                 assertThat(client.readTo("\r\n").strip())
                         .as(described(path, body))
                         .isNotIn(isForLibrary ? List.of("14", "15") : List.of("2", "13", "14", "15"));
+            } catch (EOFException e) {
+                assertThat(isForLibrary).as("%s: %s", described(path, body), e).isTrue();
             }
         }
     }
