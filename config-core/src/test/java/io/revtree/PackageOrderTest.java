@@ -43,6 +43,7 @@ class PackageOrderTest {
             "io.revtree.repository",
             "io.revtree.commit",
             "io.revtree.lease",
+            "io.revtree.session",
             "io.revtree.index",
             "io.revtree.log",
             "io.revtree.ledger",
