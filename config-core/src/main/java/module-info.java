@@ -33,6 +33,8 @@ module io.revtree {
     exports io.revtree.ledger to
             com.google.protobuf,
             io.revtree.reconciler;
+    exports io.revtree.session to
+            io.revtree.server;
     exports io.revtree.thread to
             io.revtree.reconciler;
     exports io.revtree.json to

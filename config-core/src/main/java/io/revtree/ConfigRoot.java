@@ -18,6 +18,7 @@ import io.revtree.repository.Tags;
 import io.revtree.repository.TreeCopier;
 import io.revtree.repository.TreeOpener;
 import io.revtree.schema.TreeSchema;
+import io.revtree.session.SessionRefs;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import io.revtree.store.KvStore;
@@ -780,6 +781,16 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     public ProposalRecords proposalRecords() {
         repository().checkOpen();
         return proposals;
+    }
+
+    /**
+     * Returns the refs with the sessions of browsers, for Revtree's server. They are not promised to other programs.
+     *
+     * @return the refs
+     */
+    @SuppressWarnings("exports") // only the server sees their package
+    public SessionRefs sessionRefs() {
+        return new SessionRefs(repository());
     }
 
     /**
