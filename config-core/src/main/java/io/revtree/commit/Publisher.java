@@ -165,7 +165,9 @@ final class Publisher {
             } catch (UnknownOutcomeException e) {
                 // The doubt is about the record, not about this commit.
                 fail(new StoreUnavailableException(
-                        "the store did not answer while the commit was recorded; nothing was committed", e));
+                        "nothing was committed, because the store did not confirm the record of the commit: "
+                                + e.getMessage(),
+                        e));
             } catch (PrunedRevisionException e) {
                 outdated();
             } catch (RuntimeException e) {
@@ -248,6 +250,7 @@ final class Publisher {
                 return store.publish(rest, ref, base.value(), target.value());
             } catch (UnknownOutcomeException e) {
                 doubt = e;
+                lastFault = e;
                 if (e instanceof UnacknowledgedWriteException) {
                     throw e;
                 }

@@ -1,7 +1,6 @@
 package io.revtree.commit;
 
 import com.google.protobuf.Message;
-import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.UnreadableTreeException;
@@ -11,11 +10,11 @@ import io.revtree.object.ObjectBatch;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.SideHeadRef;
 import io.revtree.refs.StoreMeta;
+import io.revtree.refs.WriteTries;
 import io.revtree.repository.Repository;
 import io.revtree.schema.Declarations;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
-import io.revtree.thread.Retries;
 import io.revtree.tree.Tree;
 import java.util.Arrays;
 import java.util.List;
@@ -108,14 +107,14 @@ public final class SideBranch {
 
     private @Nullable Tree commit(UnaryOperator<Tree> change, BooleanSupplier dropsHistory, boolean creates) {
         checkFormat();
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(HeadRef.PREFIX + name, TRIES_MAX);
         while (tries.next()) {
             byte[] value = ref.read();
             if (value == null || !ref.isValid(value)) {
                 if (!creates) {
                     return null;
                 }
-                create(value);
+                create(value, tries);
                 continue;
             }
             try {
@@ -130,8 +129,7 @@ public final class SideBranch {
                 }
             }
         }
-        throw new ContentionException("side branch " + name + " was deleted, or its creation was disturbed, "
-                + TRIES_MAX + " times in a row; try again");
+        throw tries.exhausted();
     }
 
     /** Deletes the branch, also a damaged one; returns false if there is none. */
@@ -160,7 +158,7 @@ public final class SideBranch {
                 : new BranchUpdate.Restart(tree);
     }
 
-    private void create(byte @Nullable [] held) {
+    private void create(byte @Nullable [] held, WriteTries tries) {
         ObjectBatch batch = repository.newBatch();
         Tree tree = Tree.of(repository.context(), empty).seal();
         tree.collectNew(null, batch);
@@ -168,7 +166,8 @@ public final class SideBranch {
         ref.tryCreate(
                 held,
                 CommitObject.write(tree.id(), schema, List.of(), 0, repository.now(), newInfo(), null, batch),
-                batch);
+                batch,
+                tries);
     }
 
     private CommitInfo newInfo() {

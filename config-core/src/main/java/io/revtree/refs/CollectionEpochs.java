@@ -1,7 +1,6 @@
 package io.revtree.refs;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnknownOutcomeException;
@@ -80,6 +79,7 @@ public final class CollectionEpochs {
 
     /** Replaces the value of a ref and returns the new one; writes nothing if both are the same. */
     private byte[] replace(String ref, Function<byte @Nullable [], byte @Nullable []> change) {
+        UnknownOutcomeException unconfirmed = null;
         for (int made = 0; made < TRIES_MAX; made++) {
             byte[] current = store.readRef(ref);
             byte[] next = change.apply(current);
@@ -91,11 +91,11 @@ public final class CollectionEpochs {
                     return next;
                 }
             } catch (UnknownOutcomeException e) {
+                unconfirmed = e;
                 Retries.pause(1); // the next read shows whether it landed
             }
         }
-        throw new ContentionException("the ref " + ref + " was moved by others " + TRIES_MAX
-                + " times in a row, so the collection could not begin; nothing was deleted, try again later");
+        throw WriteTries.exhausted(ref, TRIES_MAX, unconfirmed);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.revtree.refs;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
@@ -15,7 +14,6 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
-import io.revtree.thread.Retries;
 import io.revtree.thread.SystemCalls;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -159,7 +157,7 @@ public final class HistoryCutsRef implements HistoryCutsSource {
         object.addTo(batch);
         byte[] next = value(object.id(), epoch(expected), 0);
         boolean doubt = false;
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(REF, TRIES_MAX);
         while (tries.next()) {
             try {
                 if (store.publish(ObjectBatch.writeAhead(store, store.limits(), batch.blobs()), REF, expected, next)) {
@@ -173,11 +171,11 @@ public final class HistoryCutsRef implements HistoryCutsSource {
             } catch (UnacknowledgedWriteException e) {
                 throw e;
             } catch (UnknownOutcomeException e) {
+                tries.unconfirmed(e);
                 doubt = true;
             }
         }
-        throw new ContentionException("the store did not answer " + TRIES_MAX + " times in a row when the ref " + REF
-                + " was moved; it may have moved or not, and both are harmless");
+        throw tries.exhausted();
     }
 
     /** Returns the id of the object that a value names; null for none. */

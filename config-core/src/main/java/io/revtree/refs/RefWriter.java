@@ -1,10 +1,8 @@
 package io.revtree.refs;
 
-import io.revtree.ContentionException;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
-import io.revtree.thread.Retries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,10 +38,10 @@ public final class RefWriter {
      */
     byte @Nullable [] create(String ref, Supplier<byte[]> values) {
         List<byte[]> unanswered = new ArrayList<>();
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(ref, TRIES_MAX);
         while (tries.next()) {
             byte[] value = values.get();
-            Answer answer = send(ref, null, value);
+            Answer answer = send(tries, ref, null, value);
             if (answer == Answer.MOVED) {
                 return value;
             }
@@ -56,7 +54,7 @@ public final class RefWriter {
             }
             unanswered.add(value);
         }
-        throw contention(ref);
+        throw tries.exhausted();
     }
 
     /**
@@ -67,28 +65,28 @@ public final class RefWriter {
      */
     public boolean move(String ref, byte @Nullable [] expected, byte @Nullable [] next) {
         boolean doubt = false;
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(ref, TRIES_MAX);
         while (tries.next()) {
-            Answer answer = send(ref, expected, next);
+            Answer answer = send(tries, ref, expected, next);
             if (answer != Answer.LOST) {
                 // After a lost answer, the value found may be the one that this call wrote.
                 return answer == Answer.MOVED || (doubt && Arrays.equals(store.readRef(ref), next));
             }
             doubt = true;
         }
-        throw contention(ref);
+        throw tries.exhausted();
     }
 
     /** Sets a ref to a value, whatever it held before. */
     public void set(String ref, byte[] value) {
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(ref, TRIES_MAX);
         while (tries.next()) {
             byte[] held = store.readRef(ref);
-            if (Arrays.equals(held, value) || send(ref, held, value) == Answer.MOVED) {
+            if (Arrays.equals(held, value) || send(tries, ref, held, value) == Answer.MOVED) {
                 return;
             }
         }
-        throw contention(ref);
+        throw tries.exhausted();
     }
 
     /** Deletes a ref; returns false if there is none. */
@@ -103,7 +101,7 @@ public final class RefWriter {
      */
     boolean delete(String ref, Runnable seen) {
         boolean found = false;
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(ref, TRIES_MAX);
         while (tries.next()) {
             byte[] held = store.readRef(ref);
             if (held == null) {
@@ -111,11 +109,11 @@ public final class RefWriter {
             }
             found = true;
             seen.run();
-            if (send(ref, held, null) == Answer.MOVED) {
+            if (send(tries, ref, held, null) == Answer.MOVED) {
                 return true;
             }
         }
-        throw contention(ref);
+        throw tries.exhausted();
     }
 
     private enum Answer {
@@ -125,18 +123,14 @@ public final class RefWriter {
         LOST
     }
 
-    private Answer send(String ref, byte @Nullable [] expected, byte @Nullable [] next) {
+    private Answer send(WriteTries tries, String ref, byte @Nullable [] expected, byte @Nullable [] next) {
         try {
             return store.compareAndSetRef(ref, expected, next) ? Answer.MOVED : Answer.REFUSED;
         } catch (UnacknowledgedWriteException e) {
             throw e;
         } catch (UnknownOutcomeException e) {
+            tries.unconfirmed(e);
             return Answer.LOST;
         }
-    }
-
-    private static ContentionException contention(String ref) {
-        return new ContentionException("the ref " + ref + " was moved by others, or the store gave no answer, "
-                + TRIES_MAX + " times in a row");
     }
 }

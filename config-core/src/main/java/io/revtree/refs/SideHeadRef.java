@@ -64,7 +64,7 @@ public final class SideHeadRef {
      * @param first a commit without a parent
      * @param objects the commit and all that it leads to
      */
-    public void tryCreate(byte @Nullable [] held, CommitObject first, ObjectBatch objects) {
+    public void tryCreate(byte @Nullable [] held, CommitObject first, ObjectBatch objects, WriteTries tries) {
         HeadRef valid = HeadRef.born(first);
         byte[] pending = valid.pending(first.time() + PENDING_MICROS).value();
         CollectionEpochs epochs = new CollectionEpochs(store);
@@ -75,7 +75,7 @@ public final class SideHeadRef {
                 boolean unused = writer.move(ref, pending, valid.value());
             }
         } catch (UnknownOutcomeException e) {
-            // If the pending value lands, the next try replaces it.
+            tries.unconfirmed(e); // if the pending value lands, the next try replaces it
         }
     }
 

@@ -1,14 +1,13 @@
 package io.revtree.repository;
 
-import io.revtree.ContentionException;
 import io.revtree.NoTreeException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
+import io.revtree.refs.WriteTries;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;
-import io.revtree.thread.Retries;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
@@ -97,7 +96,7 @@ public final class MetaRef {
 
     /** Changes the value by one compare-and-set; returns false if the change has no effect on it. */
     private boolean change(UnaryOperator<byte[]> change) {
-        Retries tries = new Retries(TRIES_MAX);
+        WriteTries tries = new WriteTries(StoreMeta.REF, TRIES_MAX);
         while (tries.next()) {
             byte[] value = value();
             byte[] next = change.apply(value);
@@ -111,9 +110,9 @@ public final class MetaRef {
             } catch (UnacknowledgedWriteException e) {
                 throw e;
             } catch (UnknownOutcomeException e) {
-                // The next read shows whether it landed.
+                tries.unconfirmed(e);
             }
         }
-        throw new ContentionException("others keep changing the ref meta, or the store does not answer; try again");
+        throw tries.exhausted();
     }
 }
