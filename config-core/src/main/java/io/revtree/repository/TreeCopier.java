@@ -21,6 +21,7 @@ import io.revtree.refs.TagRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreLimits;
+import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
 import io.revtree.thread.Retries;
@@ -263,13 +264,34 @@ public final class TreeCopier {
         return kept;
     }
 
+    /**
+     * Checks that the target is empty. A few objects without any ref do not count: a commit that met an emptied store leaves them.
+     * They may lack what they link to, so those that the source has too are deleted, and copied anew.
+     */
     private void checkEmpty() {
+        List<BlobId> strays;
         try (Stream<BlobId> ids = to.scanBlobs()) {
-            if (ids.findAny().isPresent()) {
-                throw new TreeExistsException(
-                        "the store to copy to is not empty, and does not hold an unfinished copy; use an empty one");
-            }
+            strays = ids.limit(BATCH_BLOBS_MAX + 1).toList();
         }
+        if (!strays.isEmpty() && !deleteShared(strays)) {
+            throw new TreeExistsException(
+                    "the store to copy to is not empty, and does not hold an unfinished copy; use an empty one");
+        }
+    }
+
+    private boolean deleteShared(List<BlobId> strays) {
+        StoreMoment moment = to.moment();
+        if (strays.size() > BATCH_BLOBS_MAX || !to.listRefs("").isEmpty()) {
+            return false;
+        }
+        try {
+            to.readBlobs(strays).forEach(TreeCopier::checkInTarget);
+        } catch (CorruptObjectException e) {
+            return false; // no commit has written that
+        }
+        Set<BlobId> shared = from.readBlobs(strays).keySet();
+        to.deleteBlobs(shared, moment);
+        return to.readBlobs(shared).isEmpty();
     }
 
     /**

@@ -122,20 +122,25 @@ public final class TreeOpener {
 
     private Repository repository(StoreMeta meta, @Nullable TreeSchema schema) {
         byte[] head = head();
-        if (head == null && someHead() == null) {
-            CommitObject first =
-                    reader.load(meta.firstCommit(), CommitObject.DECODER).value();
-            new RefWriter(store)
-                    .create(
-                            HeadRef.PREFIX + meta.firstBranch(),
-                            HeadRef.born(first).value());
-            head = head();
+        if (head == null) {
+            if (someHead() == null) {
+                createFirstBranch(meta);
+            }
+            head = head(); // the branch may also have been created by another process meanwhile
         }
+        TreeStore guarded = new TreeStore(store, meta.storeId(), settings.branch());
         if (schema == null) {
             StoredObject object = storedSchema(meta, head);
-            return new Repository(store, settings, meta, reader, Schemas.decode(object), object, false, head);
+            return new Repository(guarded, settings, meta, reader, Schemas.decode(object), object, false, head);
         }
-        return new Repository(store, settings, meta, reader, schema, Schemas.encode(schema), true, head);
+        return new Repository(guarded, settings, meta, reader, schema, Schemas.encode(schema), true, head);
+    }
+
+    private void createFirstBranch(StoreMeta meta) {
+        CommitObject first =
+                reader.load(meta.firstCommit(), CommitObject.DECODER).value();
+        new RefWriter(store)
+                .create(HeadRef.PREFIX + meta.firstBranch(), HeadRef.born(first).value());
     }
 
     /** Returns the value of the ref of the branch to open; null if there is none. */
