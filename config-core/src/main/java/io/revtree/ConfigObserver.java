@@ -64,6 +64,14 @@ public interface ConfigObserver {
     default void storeCalled(StoreOperation operation, Duration time, @Nullable Throwable fault) {}
 
     /**
+     * Called when this root notices that the store has lost acknowledged writes, as after a failover or the restore of a snapshot. The
+     * root goes on from the older state. One loss can cause several calls.
+     *
+     * @param evidence the sign of the loss, such as the earlier and the present commit of a branch
+     */
+    default void storeWentBack(String evidence) {}
+
+    /**
      * Called when this root has pruned old commits.
      *
      * @param result how many commits were kept and dropped

@@ -102,6 +102,8 @@ public final class Branch {
         this.checks = repository.checks();
         this.hooks = new Hooks(
                 repository.settings().hookTimeout(), repository.settings().observer(), this::limited);
+        listeners.add(new LostCommitCheck(
+                name, groupCommit::head, repository.settings().observer()));
     }
 
     /** Returns the name of the branch. */

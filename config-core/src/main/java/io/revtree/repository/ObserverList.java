@@ -104,6 +104,16 @@ public final class ObserverList implements ConfigObserver {
         each(observer -> observer.deadlineEnded(branch, commit, isConfirmed));
     }
 
+    /** Also logs the loss, whether or not anybody observes. */
+    @Override
+    public void storeWentBack(String evidence) {
+        LOG.error(
+                "The store has lost acknowledged writes, as after a failover or a restore: {}. Look for missing commits"
+                        + " and unwanted rollbacks with revtree log, and run revtree verify",
+                evidence);
+        each(observer -> observer.storeWentBack(evidence));
+    }
+
     @Override
     public void pruned(Pruned result) {
         each(observer -> observer.pruned(result));
