@@ -17,6 +17,7 @@ class PackageOrderTest {
 
     /** Packages from the bottom up. {@code io.revtree} is two layers: the values and exceptions, and the front door. */
     private static final List<String> ORDER = List.of(
+            "io.revtree.memory",
             "io.revtree.thread",
             "io.revtree.align",
             "io.revtree.diff3",
