@@ -3,14 +3,18 @@ package io.revtree;
 import io.revtree.history.CommitInfo;
 import io.revtree.history.CommitInfo.Leniency;
 import io.revtree.repository.Settings;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.secrets.Sealing;
 import io.revtree.status.Deadline;
 import io.revtree.tree.ChangeSearch;
 import io.revtree.tree.Guard;
+import io.revtree.tree.NodeSet;
 import io.revtree.tree.Tree;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +24,17 @@ import org.jspecify.annotations.Nullable;
 public final class CommitOptions {
 
     private static final CommitOptions STANDARD =
-            new CommitOptions(null, null, false, null, Leniency.NONE, true, null, null);
+            new CommitOptions(null, null, false, null, Leniency.NONE, List.of(), null, null);
 
     private final @Nullable String author;
     private final @Nullable String message;
     private final boolean strict;
     private final @Nullable ChangeId expected;
     private final Leniency leniency;
-    private final boolean mayUseKeyring;
+
+    /** The keyring is used for the nodes that are in all of these sets. */
+    private final List<NodeSet> keyLimits;
+
     private final @Nullable Deadline deadline;
     private final @Nullable Guard guard;
 
@@ -37,12 +44,12 @@ public final class CommitOptions {
             boolean strict,
             @Nullable ChangeId expected,
             Leniency leniency,
-            boolean mayUseKeyring,
+            List<NodeSet> keyLimits,
             @Nullable Deadline deadline,
             @Nullable Guard guard) {
         this.guard = guard;
         this.deadline = deadline;
-        this.mayUseKeyring = mayUseKeyring;
+        this.keyLimits = keyLimits;
         this.leniency = leniency;
         this.strict = strict;
         this.author = author;
@@ -68,7 +75,7 @@ public final class CommitOptions {
      */
     public CommitOptions author(String name) {
         return new CommitOptions(
-                CommitInfo.checkAuthor(name), message, strict, expected, leniency, mayUseKeyring, deadline, guard);
+                CommitInfo.checkAuthor(name), message, strict, expected, leniency, keyLimits, deadline, guard);
     }
 
     /**
@@ -80,7 +87,7 @@ public final class CommitOptions {
      */
     public CommitOptions message(String text) {
         return new CommitOptions(
-                author, CommitInfo.checkMessage(text), strict, expected, leniency, mayUseKeyring, deadline, guard);
+                author, CommitInfo.checkMessage(text), strict, expected, leniency, keyLimits, deadline, guard);
     }
 
     /**
@@ -90,7 +97,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true, expected, leniency, mayUseKeyring, deadline, guard);
+        return new CommitOptions(author, message, true, expected, leniency, keyLimits, deadline, guard);
     }
 
     /**
@@ -107,7 +114,7 @@ public final class CommitOptions {
                 strict,
                 Objects.requireNonNull(change, ChangeId.ABSENT),
                 leniency,
-                mayUseKeyring,
+                keyLimits,
                 deadline,
                 guard);
     }
@@ -120,7 +127,7 @@ public final class CommitOptions {
      */
     public CommitOptions ignoreRules() {
         return new CommitOptions(
-                author, message, strict, expected, Leniency.IGNORE_RULES, mayUseKeyring, deadline, guard);
+                author, message, strict, expected, Leniency.IGNORE_RULES, keyLimits, deadline, guard);
     }
 
     /**
@@ -133,7 +140,7 @@ public final class CommitOptions {
      */
     public CommitOptions keepViolations() {
         return new CommitOptions(
-                author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), mayUseKeyring, deadline, guard);
+                author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), keyLimits, deadline, guard);
     }
 
     /**
@@ -144,7 +151,24 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions withoutKeyring() {
-        return new CommitOptions(author, message, strict, expected, leniency, false, deadline, guard);
+        return keyringWithin(Region.NONE);
+    }
+
+    /**
+     * Returns these options for a writer who may reveal only some secrets. For all others, the commit is {@linkplain #withoutKeyring
+     * without the keyring}. Other options can only narrow the region.
+     *
+     * @param revealable the nodes whose secrets the commit may compare, move away, and seal anew
+     * @return the changed options
+     */
+    public CommitOptions keyringWithin(Region revealable) {
+        return revealable == Region.ALL
+                ? this
+                : new CommitOptions(author, message, strict, expected, leniency, keyLimitsAnd(List.of(revealable.set())), deadline, guard);
+    }
+
+    private List<NodeSet> keyLimitsAnd(List<NodeSet> more) {
+        return Stream.concat(keyLimits.stream(), more.stream()).toList();
     }
 
     /**
@@ -174,7 +198,7 @@ public final class CommitOptions {
                 strict,
                 expected,
                 leniency,
-                mayUseKeyring,
+                keyLimits,
                 Objects.requireNonNull(within, "the deadline is null"),
                 guard);
     }
@@ -195,7 +219,7 @@ public final class CommitOptions {
                 strict,
                 expected,
                 leniency,
-                mayUseKeyring,
+                keyLimits,
                 deadline,
                 new Guard(rights.visible().set(), judge, rights.note(), Set.of()));
     }
@@ -226,10 +250,9 @@ public final class CommitOptions {
         return expected != null || deadline != null || guard != null;
     }
 
-    /** Returns the keys that a commit may use; null for none. */
-    @Nullable
-    Keyring keyring(Settings root) {
-        return mayUseKeyring ? root.keyring() : null;
+    /** Returns the keys that a commit may use. */
+    CommitKeys keys(Settings root) {
+        return new CommitKeys(root.keyring(), keyLimits);
     }
 
     private Leniency atLeast(Leniency other) {
@@ -255,7 +278,7 @@ public final class CommitOptions {
                         guard == null ? "" : guard.note()),
                 expected,
                 leniency,
-                new Sealing(keyring(root)),
+                Sealing.with(keys(root)),
                 deadline,
                 guard);
     }
@@ -281,7 +304,7 @@ public final class CommitOptions {
                 strict || others.strict,
                 expected == null ? others.expected : expected,
                 atLeast(others.leniency),
-                mayUseKeyring && others.mayUseKeyring,
+                keyLimitsAnd(others.keyLimits),
                 deadline == null ? others.deadline : deadline,
                 others.guard == null ? guard : others.guard);
     }

@@ -74,7 +74,7 @@ public class ConfigBranch extends TreeEditor {
         this.options = options;
         Settings settings = repository.settings();
         this.writer = new BranchWriter(
-                repository, branch, options.keyring(settings), message -> options.info(settings, message));
+                repository, branch, options.keys(settings), message -> options.info(settings, message));
         this.transactions = new RetriedTransaction(repository, branch, options);
     }
 

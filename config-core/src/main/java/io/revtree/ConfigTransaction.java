@@ -19,11 +19,14 @@ import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretMerge;
 import io.revtree.status.Deadline;
 import io.revtree.tree.Guard;
+import io.revtree.tree.Node;
 import io.revtree.tree.NodeSet;
 import io.revtree.tree.PartialEdit;
 import io.revtree.tree.Projection;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
+import io.revtree.walk.NodePair;
+import io.revtree.walk.NodePlace;
 import io.revtree.write.TransactionConditions;
 import io.revtree.write.TransactionMoves;
 import java.util.ArrayList;
@@ -127,7 +130,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 place,
                 options,
                 TransactionId.random(),
-                new Sealing(options.keyring(repository.settings())));
+                Sealing.with(options.keys(repository.settings())));
     }
 
     private ConfigTransaction(
@@ -270,12 +273,41 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             make(new EditDescription("restore", at), PartialEdit.of(visible(), at, tree -> {
                 if (worktree.filter() instanceof EditSealer sealer) {
                     Tree before = tree.shared().seal();
-                    return sealer.sealBrought(before, restore.apply(before).seal());
+                    return sealer.sealBrought(before, mergerFor(from).carried(before, restore.apply(before).seal()));
                 }
                 return restore.apply(tree);
             }));
             return at;
         });
+    }
+
+    /**
+     * Returns the own fields of a node in an earlier revision, for an edit that brings some of them back. A secret that was only sealed
+     * anew since has its present text. The commit treats the other secrets as those of a {@link #restore}.
+     *
+     * @param path the path of a node
+     * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
+     * @return the node, with the types of this transaction
+     * @throws RevisionNotFoundException if there is no such revision
+     * @throws NodeNotFoundException if the revision has no such node
+     */
+    public Message recall(String path, String revision) {
+        ConfigPath at = absolute(path);
+        CommitObject from = repository.find(revision);
+        return repository.reading(from, () -> {
+            Tree then = Projection.of(repository.tree(from).in(edited().context()), visible());
+            Node old = then.find(at);
+            if (old == null || !(worktree.filter() instanceof EditSealer sealer)) {
+                return then.read(at, 0);
+            }
+            NodePlace node = NodePlace.of(then, at);
+            sealer.secrets().in(node, old).forEach(sealer.sealing()::noteRecalled);
+            return old.type().parse(mergerFor(from).carried(new NodePair(node, tree().find(at), old)));
+        });
+    }
+
+    private SecretMerge mergerFor(CommitObject source) {
+        return repository.merger(base().commit().schema(), sealing.keys(), branch.head().commit(), source);
     }
 
     /**
@@ -558,7 +590,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private SecretMerge merger(BranchHead head) {
-        return repository.merger(head.commit().schema(), sealing.keyring());
+        return repository.merger(head.commit().schema(), sealing.keys(), branch.head().commit());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {

@@ -1,7 +1,6 @@
 package io.revtree.commit;
 
 import io.revtree.Conflict;
-import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
@@ -11,6 +10,7 @@ import io.revtree.history.HistoryCuts;
 import io.revtree.history.MergeBases;
 import io.revtree.history.PruneRetry;
 import io.revtree.repository.Repository;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class BranchMerge implements CommitAttempt {
     private final Branch into;
     private final CommitObject from;
     private final Tree theirs;
-    private final @Nullable Keyring keyring;
+    private final CommitKeys keys;
     private final Function<Conflict, MergeChoice> decide;
 
     /** The last search for merge bases, which reads all commits since the branches forked. */
@@ -47,7 +47,7 @@ public final class BranchMerge implements CommitAttempt {
     /**
      * Reads the tree of the commit.
      *
-     * @param keyring the keys that may compare secrets; null for none
+     * @param keys the keys that may compare secrets
      * @param decide called for each conflict, and again if there is a newer head
      * @throws io.revtree.SchemaMismatchException if the program's schema contradicts that of the commit
      */
@@ -55,12 +55,12 @@ public final class BranchMerge implements CommitAttempt {
             Repository repository,
             Branch into,
             CommitObject from,
-            @Nullable Keyring keyring,
+            CommitKeys keys,
             Function<Conflict, MergeChoice> decide) {
         this.repository = repository;
         this.into = into;
         this.from = from;
-        this.keyring = keyring;
+        this.keys = keys;
         this.decide = decide;
         repository.schemas().next(from.schema());
         this.theirs = repository.tree(from);
@@ -107,7 +107,7 @@ public final class BranchMerge implements CommitAttempt {
                 bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();
         return new BranchUpdate.Merge(
                 repository
-                        .merger(schema, keyring)
+                        .merger(schema, keys, into.head().commit(), from)
                         .of(baseTrees, ourTree, theirs.in(ourTree.context()), decide)
                         .orThrow()
                         .seal(),

@@ -3,11 +3,11 @@ package io.revtree.commit;
 import io.revtree.ConfigException;
 import io.revtree.Conflict;
 import io.revtree.ContentionException;
-import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.history.CommitObject;
 import io.revtree.refs.RefLifecycle;
 import io.revtree.repository.Repository;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
@@ -54,14 +54,14 @@ public final class PinnedMerge implements CommitAttempt, AutoCloseable {
             Repository repository,
             Branch into,
             CommitObject from,
-            @Nullable Keyring keyring,
+            CommitKeys keys,
             Function<Conflict, MergeChoice> decide) {
         this.repository = repository;
         this.into = into;
         this.from = from;
         this.pin = repository.pinKept(from, PINNED);
         try {
-            this.merge = new BranchMerge(repository, into, from, keyring, decide);
+            this.merge = new BranchMerge(repository, into, from, keys, decide);
         } catch (Throwable e) {
             close();
             throw e;

@@ -147,7 +147,9 @@ public final class SecretCheck {
         return isAdmitted
                 ? null
                 : keys + ", and " + sealing.whyNotAgain(secrets, value)
-                        + "; if its key is lost, go on with --keep-violations";
+                        + (sealing.keys().areWithheldFrom(value)
+                                ? ". For a proposal, first merge its target into its branch"
+                                : "; if its key is lost, go on with --keep-violations");
     }
 
     /** Returns whether the head has a value at the same place, but perhaps at another position. */

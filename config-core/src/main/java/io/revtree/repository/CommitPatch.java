@@ -53,6 +53,6 @@ public final class CommitPatch {
     public Tree applyTo(Tree head, SecretMerge merger, Function<Conflict, MergeChoice> decide) {
         Tree merged = merger.of(List.of(before), head, after.in(head.context()), decide)
                 .orThrow();
-        return HiddenChildren.refuse(head, merged, after.context());
+        return HiddenChildren.refuse(head, merger.carried(head, merged), after.context());
     }
 }

@@ -28,6 +28,7 @@ import io.revtree.refs.RevisionParser;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.schema.TreeSchema;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.secrets.EditSealer;
 import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretBook;
@@ -411,11 +412,18 @@ public final class Repository {
      * Returns the way in which a commit merges trees.
      *
      * @param schema the schema that its parent links
-     * @param keyring the keys that may compare secrets; null for none
+     * @param keys the keys that may compare secrets
+     * @param heads stored commits whose history tells which secrets were only sealed anew
      */
-    public SecretMerge merger(BlobId schema, @Nullable Keyring keyring) {
+    public SecretMerge merger(BlobId schema, CommitKeys keys, CommitObject... heads) {
         MergeSettings ways = new MergeSettings(settings.mergePolicy(), schemas.effective(schema));
-        return new SecretMerge(ways, secrets.of(schemas.next(schema)), keyring);
+        TreeSecrets found = secrets.of(schemas.next(schema));
+        return new SecretMerge(ways, found, keys, found == null ? List::of : new ResealingSearch(this, List.of(heads)));
+    }
+
+    /** Returns a merger that does not look at the history. */
+    public SecretMerge merger(BlobId schema, @Nullable Keyring keyring) {
+        return merger(schema, new CommitKeys(keyring, List.of()));
     }
 
     /** Returns the secrets of the schemas that commits link. */

@@ -27,7 +27,7 @@ public final class Sealing {
     /** A secret that this commit has sealed, with the rules that it breaks. */
     private record Made(SecretValue plain, List<NodeRules.Breach> breaches) {}
 
-    private final @Nullable Keyring keyring;
+    private final CommitKeys keys;
 
     /** Null until there is an entry, so that a tree without secrets pays nothing. */
     private @Nullable Memory memory;
@@ -43,15 +43,25 @@ public final class Sealing {
 
         final Map<ByteString, ByteString> revealed = new HashMap<>();
         final Set<ByteString> writtenRetired = new HashSet<>();
+        final Set<ByteString> recalled = new HashSet<>();
     }
 
     /** @param keyring the private keys that the commit may use; null for none */
     public Sealing(@Nullable Keyring keyring) {
-        this.keyring = keyring;
+        this(new CommitKeys(keyring, List.of()));
     }
 
-    public @Nullable Keyring keyring() {
-        return keyring;
+    private Sealing(CommitKeys keys) {
+        this.keys = keys;
+    }
+
+    /** Begins a commit whose author may not be allowed to reveal all secrets. */
+    public static Sealing with(CommitKeys keys) {
+        return new Sealing(keys);
+    }
+
+    public CommitKeys keys() {
+        return keys;
     }
 
     /** Lets the commit bring back texts of retired keys, because it takes another commit back. */
@@ -104,11 +114,16 @@ public final class Sealing {
     /** Returns whether revealed values may get the key of a schema. A merge could bring the key of an outsider. */
     private boolean trusts(TreeSecrets secrets) {
         String key = secrets.schema().sealingKey();
-        return choosesKey || (keyring != null && key != null && keyring.opens(key));
+        Keyring keyring = keys.keyring();
+return choosesKey || (keyring != null && key != null && keyring.opens(key));
     }
 
     /** Returns why a text cannot be sealed again, with the remedy. */
     public String whyNotAgain(TreeSecrets secrets, SecretValue old) {
+        if (keys.areWithheldFrom(old)) {
+            return "needs the private key, which is used only for callers who may reveal this secret; ask one of them, or set the secret anew";
+        }
+        Keyring keyring = keys.keyring();
         return keyring == null || trusts(secrets)
                 ? old.whyHidden(keyring)
                 : "is not given to the key " + secrets.keyId() + ", which " + keyring.file()
@@ -128,7 +143,8 @@ public final class Sealing {
     /** Returns the value of a text that this commit has made for its place, or that the keys reveal; else null. */
     synchronized @Nullable ByteString reveal(SecretValue sealed) {
         Made made = memory().byText.get(sealed.bytes());
-        return made != null && made.plain().context().equals(sealed.context())
+        Keyring keyring = keys.of(sealed);
+return made != null && made.plain().context().equals(sealed.context())
                 ? made.plain().bytes()
                 : keyring == null
                         ? null
@@ -152,7 +168,14 @@ public final class Sealing {
 
     /** Notes a text of a retired key that an edit has brought, as from an outdated file. */
     synchronized void noteWritten(SecretValue retired) {
-        memory().writtenRetired.add(retired.bytes());
+        if (!memory().recalled.contains(retired.bytes())) {
+            memory().writtenRetired.add(retired.bytes());
+        }
+    }
+
+    /** Notes a secret that the commit has read from the history, so that an edit may bring it back. */
+    public synchronized void noteRecalled(SecretValue old) {
+        memory().recalled.add(old.bytes());
     }
 
     /** Returns whether an edit has brought a text of a retired key, rather than the history. */

@@ -9,32 +9,60 @@ import io.revtree.SealedText;
 import io.revtree.merge.MergeSettings;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.merge.ThreeWayMerge.Merged;
-import io.revtree.schema.ChildField;
-import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.walk.NodePair;
 import io.revtree.walk.NodePlace;
-import io.revtree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Three-way merge that compares secrets by value. One value has different bytes before and after its field is marked,
  * after a rekeying, and each time that it is sealed. So if there are conflicts, the sides get one stand-in for each
- * value there, as far as the keys reveal it, and are merged again. No conflict shows a plain value from history.
+ * value there, as far as {@link SecretForms} knows it, and are merged again. No conflict shows a plain value from history.
  *
  * @param secrets those of the schema that the result links; null if it has none
- * @param keyring null for a writer who may not reveal
+ * @param history returns the resealings in the history of the sides
  */
-public record SecretMerge(
-        MergeSettings settings,
-        @Nullable TreeSecrets secrets,
-        @Nullable Keyring keyring) {
+public record SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets, CommitKeys keys, Supplier<List<Resealing>> history) {
+
+    /** Creates a merge that compares secrets by their bytes. */
+    public SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets, @Nullable Keyring keyring) {
+        this(settings, secrets, new CommitKeys(keyring, List.of()), List::of);
+    }
+
+    /**
+     * Returns a tree with old secrets in the forms that they have now, so that bringing it back does not undo a marking or a new key. A
+     * secret without a known valid form stays as it is.
+     *
+     * @param head the sealed tree that the other one replaces, with the same context
+     */
+    public Tree carried(Tree head, Tree brought) {
+        if (secrets == null) {
+            return brought;
+        }
+        Tree sealed = brought.seal();
+        List<NodePair> changes = secrets.changes(head, sealed);
+        List<SecretValue> ofHead = new ArrayList<>();
+        for (NodePair pair : changes) {
+            ofHead.addAll(secrets.in(pair.place(), pair.before()));
+        }
+        return secrets.replaced(sealed, changes, new SecretForms(secrets, keys, history).carrying(ofHead));
+    }
+
+    /** Returns the own fields of the later node of a pair, carried in the same way. The earlier node is that of the head. */
+    public byte[] carried(NodePair pair) {
+        byte[] own = Objects.requireNonNull(pair.after()).own();
+        return secrets == null
+                ? own
+                : secrets.replaced(pair.place(), own, new SecretForms(secrets, keys, history).carrying(secrets.in(pair.place(), pair.before())));
+    }
 
     /** Merges as {@link ThreeWayMerge#of(Tree, Tree, Tree, MergeSettings)} does. */
     public Merged of(Tree base, Tree ours, Tree theirs) {
@@ -55,11 +83,12 @@ public record SecretMerge(
                 List.of(ours, theirs.in(ours.context(), bases.get(0)).seal()));
         bases.forEach(base -> sides.add(base.in(ours.context())));
         Map<NodePlace, Boolean> places = places(ours, byBytes.conflicts());
-        NodeWalk walk = secrets.walkOf(ours);
-        List<List<NodePair>> nodes =
-                sides.stream().map(side -> nodes(walk, side, places)).toList();
+        List<List<NodePair>> nodes = new ArrayList<>();
+        for (Tree side : sides) {
+            nodes.add(secrets.nodesAt(side, places));
+        }
         // 2. Give equal values equal bytes.
-        StandIns standIns = new StandIns(secrets, keyring);
+        StandIns standIns = new StandIns(secrets, new SecretForms(secrets, keys, history));
         nodes.forEach(standIns::learn);
         List<Tree> alike = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {
@@ -77,49 +106,27 @@ public record SecretMerge(
         Map<NodePlace, Boolean> places = new LinkedHashMap<>();
         for (Conflict conflict : conflicts) {
             NodePlace place = NodePlace.of(ours.context().rootType(), ConfigPath.parse(conflict.path()));
-            NodePlace top = place;
-            for (NodePlace above = place; !above.isRoot(); above = above.parent()) {
-                top = above.hasPosition() ? above.parent() : top;
-            }
+            NodePlace top = TreeSecrets.withoutPositions(place);
             places.merge(top, top.equals(place) && conflict.field().isEmpty(), Boolean::logicalOr);
         }
         return places;
     }
 
-    /** Returns the nodes at some places of a tree, with their children without keys, or with all below them. */
-    private static List<NodePair> nodes(NodeWalk walk, Tree side, Map<NodePlace, Boolean> places) {
-        Map<NodePlace, NodePair> nodes = new LinkedHashMap<>();
-        places.forEach((place, isWhole) -> {
-            Node node = place.in(side);
-            if (node != null) {
-                nodes.put(place, new NodePair(place, null, node));
-                for (ChildField field : place.type().children()) {
-                    if (isWhole || field.form() == ChildField.Form.LISTED) {
-                        walk.within(place, node, field)
-                                .forEach(below -> nodes.put(below, new NodePair(below, null, below.in(side))));
-                    }
-                }
-            }
-        });
-        return List.copyOf(nodes.values());
-    }
-
-    /** The bytes that all sides get for a value: a valid text of it if a side has one, or else a short text that only stands for it. */
+    /** The bytes that all sides get for a value: a valid text of it if one is known, or else a short text that only stands for it. */
     private static final class StandIns {
 
         /** A value with its context, and which of the equal ones on its side it is. */
         private record Identity(ByteString value, int occurrence) {}
 
         private final TreeSecrets secrets;
-        private final @Nullable Keyring keyring;
-        private final Map<ByteString, ByteString> revealed = new HashMap<>();
+        private final SecretForms forms;
         private final Map<Identity, SecretValue> best = new HashMap<>();
         private final Map<ByteString, ByteString> tokens = new HashMap<>();
         private final Map<ByteString, ByteString> originals = new HashMap<>();
 
-        StandIns(TreeSecrets secrets, @Nullable Keyring keyring) {
+        StandIns(TreeSecrets secrets, SecretForms forms) {
             this.secrets = secrets;
-            this.keyring = keyring;
+            this.forms = forms;
         }
 
         void learn(List<NodePair> side) {
@@ -129,24 +136,19 @@ public record SecretMerge(
                     best.merge(
                             identities.apply(value),
                             value,
-                            (known, other) -> isValid(other) && !isValid(known) ? other : known);
+                            (known, other) -> forms.isValid(other) && !forms.isValid(known) ? other : known);
                 }
             }
         }
 
-        private boolean isValid(SecretValue value) {
-            return value.state(secrets.keyId()) == SecretValue.State.VALID;
-        }
+        
 
         /** Returns the function from the values of one side, in their order, to their identities. */
         private Function<SecretValue, Identity> identities() {
             Map<ByteString, Integer> seen = new HashMap<>();
             return value -> {
-                ByteString plain = revealed.computeIfAbsent(value.withContext(), same -> {
-                    ByteString found = value.revealed(keyring);
-                    return found == null ? same : value.holding(found).withContext();
-                });
-                return new Identity(plain, seen.merge(plain, 1, Integer::sum));
+                ByteString same = forms.identity(value);
+return new Identity(same, seen.merge(same, 1, Integer::sum));
             };
         }
 
@@ -154,7 +156,7 @@ public record SecretMerge(
         Function<SecretValue, ByteString> forSide() {
             Function<SecretValue, Identity> identities = identities();
             return value -> {
-                SecretValue chosen = best.getOrDefault(identities.apply(value), value);
+                SecretValue chosen = forms.validOrSame(best.getOrDefault(identities.apply(value), value));
                 return chosen.isSealed() ? chosen.bytes() : tokens.computeIfAbsent(chosen.bytes(), this::newToken);
             };
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Keyring;
 import io.revtree.SecretException;
+import io.revtree.schema.ChildField;
 import io.revtree.schema.TreeSchema;
 import io.revtree.spi.NodeRules;
 import io.revtree.spi.SecretCipher;
@@ -18,6 +19,7 @@ import io.revtree.walk.NodePlace;
 import io.revtree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,7 +86,7 @@ public final class TreeSecrets {
     }
 
     /** Returns the walk over the nodes of a tree that can have secrets. */
-    NodeWalk walkOf(Tree tree) {
+    private NodeWalk walkOf(Tree tree) {
         return tree.context() == context ? walk : new NodeWalk(tree.context().rootType(), type -> true);
     }
 
@@ -101,6 +103,34 @@ public final class TreeSecrets {
             }
         });
         return changes;
+    }
+
+    /** Returns the nodes at some places of a tree, with their children without keys, or for true with all below them. */
+    List<NodePair> nodesAt(Tree tree, Map<NodePlace, Boolean> places) {
+NodeWalk search = walkOf(tree);
+        Map<NodePlace, NodePair> nodes = new LinkedHashMap<>();
+        places.forEach((place, isWhole) -> {
+            Node node = place.in(tree);
+            if (node != null) {
+                nodes.put(place, new NodePair(place, null, node));
+                for (ChildField field : place.type().children()) {
+                    if (isWhole || field.form() == ChildField.Form.LISTED) {
+                        search.within(place, node, field)
+                                .forEach(below -> nodes.put(below, new NodePair(below, null, below.in(tree))));
+                    }
+                }
+            }
+        });
+        return List.copyOf(nodes.values());
+    }
+
+    /** Returns the nearest node at or above a place whose path has no position, and so means the same node in all trees. */
+    static NodePlace withoutPositions(NodePlace place) {
+        NodePlace top = place;
+        for (NodePlace above = place; !above.isRoot(); above = above.parent()) {
+            top = above.hasPosition() ? above.parent() : top;
+        }
+        return top;
     }
 
     /** Returns the secrets in the own fields of a node; none for null. */

@@ -136,7 +136,11 @@ public final class NodeSet {
 
     /** Returns the state of a tree's root. */
     public SetState root(Tree tree) {
-        NodeType type = tree.context().rootType();
+        return root(tree.context().rootType());
+    }
+
+    /** Returns the state of a root of some type. */
+    public SetState root(NodeType type) {
         if (this == ALL || this == NONE) { // a constant must not keep the schemas of all trees in memory
             return new NodeSet(start).state(type, null, start);
         }

@@ -18,6 +18,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.hooks.Worktree;
 import io.revtree.repository.Repository;
 import io.revtree.repository.RestoreEdit;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.tree.Tree;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,11 +32,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param repository the open tree
  * @param branch the branch to commit to
- * @param keyring the private keys that the commits may use; null for none
+ * @param keys the private keys that the commits may use
  * @param infos returns the transaction, author, message and expected change of a new commit, given its default message
  */
 public record BranchWriter(
-        Repository repository, Branch branch, @Nullable Keyring keyring, Function<String, CommitInfo> infos) {
+        Repository repository, Branch branch, CommitKeys keys, Function<String, CommitInfo> infos) {
+
+    /** Returns the keys if the commits may use them everywhere. */
+    public @Nullable Keyring keyring() {
+        return keys.limits().isEmpty() ? keys.keyring() : null;
+    }
 
     /** Commits an edit. In a before hook of the branch, the edit joins the commit that the hook was called for. */
     public void edit(Supplier<String> message, UnaryOperator<Tree> edit) {
@@ -76,11 +82,13 @@ public record BranchWriter(
         CommitObject from = repository.find(revision);
         BranchHead head = branch.head();
         return repository.reading(from, () -> {
-            UnaryOperator<Tree> edit = RestoreEdit.of(
-                    repository, path, from, head.commit(), head.tree().context());
-            return change("restore " + path + " from " + revision, edit)
-                    .outcome()
-                    .commit();
+            UnaryOperator<Tree> edit = RestoreEdit.of(repository, path, from, head.commit(), head.tree().context());
+            checkMayCommit();
+            CommitInfo info = infos.apply("restore " + path + " from " + revision);
+            CommitAttempt attempt = newest -> new BranchUpdate.Change(repository
+                    .merger(newest.commit().schema(), keys, branch.head().commit(), from)
+                    .carried(newest.tree(), edit.apply(newest.tree())));
+            return HookedAttempt.commit(branch, info, attempt, null).outcome().commit();
         });
     }
 
@@ -135,7 +143,7 @@ public record BranchWriter(
 
     /** Returns this writer for commits that take another one back. */
     BranchWriter takingBack() {
-        return new BranchWriter(repository, branch, keyring, message -> {
+        return new BranchWriter(repository, branch, keys, message -> {
             CommitInfo info = infos.apply(message);
             info.sealing().admitRetiredKeys();
             return info;

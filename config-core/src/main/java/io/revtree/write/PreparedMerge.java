@@ -50,13 +50,13 @@ public final class PreparedMerge implements PreparedCommit {
                 source,
                 () -> decider.preview(
                         message,
-                        decide -> new BranchMerge(repository, writer.branch(), source, writer.keyring(), decide)));
+                        decide -> new BranchMerge(repository, writer.branch(), source, writer.keys(), decide)));
     }
 
     @Override
     public CommitOutcome submit() {
         writer.checkMayCommit();
-        try (PinnedMerge merge = new PinnedMerge(repository, writer.branch(), source, writer.keyring(), decider)) {
+        try (PinnedMerge merge = new PinnedMerge(repository, writer.branch(), source, writer.keys(), decider)) {
             return writer.branch()
                     .hooks()
                     .callingFunctions(() -> writer.commit(message, announced(merge.prepare())))

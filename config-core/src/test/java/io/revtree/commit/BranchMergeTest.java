@@ -20,6 +20,7 @@ import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.schema.Declarations;
 import io.revtree.schema.TreeSchema;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
@@ -111,7 +112,7 @@ class BranchMergeTest {
                             .commit());
             await(secondStarted);
             CountDownLatch merged = new CountDownLatch(1);
-            PinnedMerge merge = new PinnedMerge(repository, main, from, null, ThreeWayMerge.UNDECIDED).prepare();
+            PinnedMerge merge = new PinnedMerge(repository, main, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED).prepare();
             Future<CommitObject> third = threads.submit(() -> main.commit(info("merge"), head -> {
                         BranchUpdate next = merge.onto(head);
                         merged.countDown();

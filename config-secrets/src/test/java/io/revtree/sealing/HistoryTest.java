@@ -75,7 +75,7 @@ class HistoryTest {
         ConfigTransaction begun = old.begin();
         begun.add("/devices", device("c").setPassword(PLAIN).build());
         ConfigTransaction conflicting = old.begin();
-        conflicting.setField(B, "password", PLAIN);
+        conflicting.setField(A, "password", PLAIN + "-other");
         fleets.with(fleets.marked(), false).upgradeSchema("mark");
 
         old.setField(A, "password", PLAIN);
@@ -186,6 +186,7 @@ class HistoryTest {
         side.add("/devices", device("c").setPassword(PLAIN).build());
         ConfigRoot root = fleets.with(fleets.marked(), false);
         root.upgradeSchema("mark");
+        root.setField(A, "password", PLAIN + "-main");
 
         for (ConfigPreview preview : List.of(root.previewMerge("side"), root.previewMerge("main", "side"))) {
             assertThat(preview.conflicts()).hasSize(1);
@@ -267,7 +268,7 @@ class HistoryTest {
         fleets.rekey();
         ConfigRoot holder = fleets.keyHolder();
 
-        assertThat(fleets.writer().previewMerge("side").conflicts()).hasSize(3);
+        assertThat(refusal(() -> fleets.writer().merge("side"))).hasSize(3);
         holder.merge("side");
 
         assertThat(holder.head().revealed().get("/", -1))
@@ -350,8 +351,8 @@ class HistoryTest {
     void hooksAndTransactionsGetSealedTextsForPlainValuesFromHistory() {
         ConfigRoot old = fleets.createUnmarked();
         old.tag("plain");
-        old.branch("side", "main")
-                .add("/devices", device("c").setPassword(PLAIN).build());
+old.setField(A, "password", "newer");
+old.branch("side", "main").add("/devices", device("c").setPassword(PLAIN).build());
         ConfigRoot root = fleets.with(fleets.marked(), false);
         root.upgradeSchema("mark");
         List<ConfigChange> seen = new ArrayList<>();
