@@ -126,8 +126,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions ignoreRules() {
-        return new CommitOptions(
-                author, message, strict, expected, Leniency.IGNORE_RULES, keyLimits, deadline, guard);
+        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES, keyLimits, deadline, guard);
     }
 
     /**
@@ -164,7 +163,15 @@ public final class CommitOptions {
     public CommitOptions keyringWithin(Region revealable) {
         return revealable == Region.ALL
                 ? this
-                : new CommitOptions(author, message, strict, expected, leniency, keyLimitsAnd(List.of(revealable.set())), deadline, guard);
+                : new CommitOptions(
+                        author,
+                        message,
+                        strict,
+                        expected,
+                        leniency,
+                        keyLimitsAnd(List.of(revealable.set())),
+                        deadline,
+                        guard);
     }
 
     private List<NodeSet> keyLimitsAnd(List<NodeSet> more) {

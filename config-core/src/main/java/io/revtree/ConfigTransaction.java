@@ -272,8 +272,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                     repository, at, from, base().commit(), base().tree().context());
             make(new EditDescription("restore", at), PartialEdit.of(visible(), at, tree -> {
                 if (worktree.filter() instanceof EditSealer sealer) {
+                    repository.noteSource(sealer.sealing(), from);
                     Tree before = tree.shared().seal();
-                    return sealer.sealBrought(before, mergerFor(from).carried(before, restore.apply(before).seal()));
+                    return sealer.sealBrought(
+                            before,
+                            mergerFor(from)
+                                    .carried(before, restore.apply(before).seal()));
                 }
                 return restore.apply(tree);
             }));
@@ -307,7 +311,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private SecretMerge mergerFor(CommitObject source) {
-        return repository.merger(base().commit().schema(), sealing.keys(), branch.head().commit(), source);
+        return repository.merger(
+                base().commit().schema(), sealing.keys(), branch.head().commit(), source);
     }
 
     /**
@@ -590,7 +595,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private SecretMerge merger(BranchHead head) {
-        return repository.merger(head.commit().schema(), sealing.keys(), branch.head().commit());
+        return repository.merger(
+                head.commit().schema(), sealing.keys(), branch.head().commit());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {

@@ -186,6 +186,13 @@ final class Drafter {
         if (secrets == null) {
             return new Settled(tree, schema, true, List.of());
         }
+        info.sealing()
+                .noteSource(
+                        repository.secrets().of(parent.schema()),
+                        base.tree().in(secrets.context(), landed.get().tree()));
+        if (update instanceof BranchUpdate.Merge merge) {
+            repository.noteSource(info.sealing(), merge.merged());
+        }
         SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
                 .of(
                         parent.schema(),

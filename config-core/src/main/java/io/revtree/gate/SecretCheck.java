@@ -9,6 +9,7 @@ import io.revtree.secrets.Sealing;
 import io.revtree.secrets.SecretValue;
 import io.revtree.secrets.SecretValue.State;
 import io.revtree.secrets.TreeSecrets;
+import io.revtree.secrets.UnquotedSecrets;
 import io.revtree.spi.NodeRules;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
@@ -69,6 +70,9 @@ public final class SecretCheck {
         Tree now = after.in(secrets.context(), stored);
         // Another schema can make any value a secret, also by a new type for an Any.
         replaced = schemaBefore == secrets.schema() ? secrets.changes(was, now) : withUnchanged(was, now);
+        if (!sealing.admitsRetiredKeys()) { // nothing stops a commit that takes another one back
+            UnquotedSecrets.refuseNew(secrets, replaced, sealing.sources(), leniency != Leniency.NONE);
+        }
         Tree sealed = TreeSecrets.withFields(after, replaced, (pair, own) -> admitted(idBefore, pair, own));
         return new Result(sealed, violations);
     }

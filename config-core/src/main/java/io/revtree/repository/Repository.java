@@ -437,6 +437,11 @@ public final class Repository {
         return found == null ? null : new EditSealer(found, sealing);
     }
 
+    /** Tells the sealing of a commit that it takes values from a stored one. */
+    public void noteSource(Sealing sealing, CommitObject source) {
+        sealing.noteSource(secrets.of(source.schema()), withStoredNames(source, tree(source)));
+    }
+
     /** Returns the changes that a preview shows for a commit whose parent links a schema. */
     public List<ConfigChange> previewed(BlobId schema, Tree before, Tree after) {
         return secrets.changesWithoutPlain(schemas.next(schema), before, after);

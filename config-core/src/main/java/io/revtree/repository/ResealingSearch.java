@@ -48,7 +48,9 @@ final class ResealingSearch implements Supplier<List<Resealing>> {
     private void searchFrom(CommitObject newest) {
         Commits commits = repository.commits();
         TreeSecrets secrets = seen.add(newest.id()) ? repository.secrets().of(newest.schema()) : null;
-        CommitObject before = secrets == null ? null : commits.newestKept(newest, older -> !older.schema().equals(newest.schema()));
+        CommitObject before = secrets == null
+                ? null
+                : commits.newestKept(newest, older -> !older.schema().equals(newest.schema()));
         if (secrets == null || before == null) {
             return;
         }

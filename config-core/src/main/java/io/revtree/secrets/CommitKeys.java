@@ -27,7 +27,9 @@ public record CommitKeys(@Nullable Keyring keyring, List<NodeSet> limits) {
 
     /** Returns whether the author may not reveal a secret, whatever keys the program has. */
     public boolean areWithheldFrom(SecretValue value) {
-        return limits.stream().anyMatch(set -> set == NodeSet.NONE || !state(set, value.place()).has());
+        return limits.stream()
+                .anyMatch(
+                        set -> set == NodeSet.NONE || !state(set, value.place()).has());
     }
 
     private static SetState state(NodeSet set, NodePlace place) {

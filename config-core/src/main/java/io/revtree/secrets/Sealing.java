@@ -44,6 +44,7 @@ public final class Sealing {
         final Map<ByteString, ByteString> revealed = new HashMap<>();
         final Set<ByteString> writtenRetired = new HashSet<>();
         final Set<ByteString> recalled = new HashSet<>();
+        final List<UnquotedSecrets.Source> sources = new ArrayList<>();
     }
 
     /** @param keyring the private keys that the commit may use; null for none */
@@ -115,7 +116,7 @@ public final class Sealing {
     private boolean trusts(TreeSecrets secrets) {
         String key = secrets.schema().sealingKey();
         Keyring keyring = keys.keyring();
-return choosesKey || (keyring != null && key != null && keyring.opens(key));
+        return choosesKey || (keyring != null && key != null && keyring.opens(key));
     }
 
     /** Returns why a text cannot be sealed again, with the remedy. */
@@ -144,7 +145,7 @@ return choosesKey || (keyring != null && key != null && keyring.opens(key));
     synchronized @Nullable ByteString reveal(SecretValue sealed) {
         Made made = memory().byText.get(sealed.bytes());
         Keyring keyring = keys.of(sealed);
-return made != null && made.plain().context().equals(sealed.context())
+        return made != null && made.plain().context().equals(sealed.context())
                 ? made.plain().bytes()
                 : keyring == null
                         ? null
@@ -176,6 +177,15 @@ return made != null && made.plain().context().equals(sealed.context())
     /** Notes a secret that the commit has read from the history, so that an edit may bring it back. */
     public synchronized void noteRecalled(SecretValue old) {
         memory().recalled.add(old.bytes());
+    }
+
+    /** Notes a sealed tree that the commit takes values from, with the secrets of its schema. */
+    public synchronized void noteSource(@Nullable TreeSecrets secrets, Tree tree) {
+        memory().sources.add(new UnquotedSecrets.Source(secrets, tree));
+    }
+
+    public synchronized List<UnquotedSecrets.Source> sources() {
+        return List.copyOf(memory().sources);
     }
 
     /** Returns whether an edit has brought a text of a retired key, rather than the history. */

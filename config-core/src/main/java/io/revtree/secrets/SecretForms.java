@@ -51,8 +51,10 @@ final class SecretForms {
             if (isValid(value) || value.kind() == SecretValue.Kind.UNREADABLE || stored.contains(value.withContext())) {
                 return value.bytes();
             }
-            for (SecretValue each : Objects.requireNonNullElse(unread.remove(value.context()), List.<SecretValue>of())) {
-                texts.computeIfAbsent(identity(each), absent -> new ArrayDeque<>()).add(each.bytes());
+            for (SecretValue each :
+                    Objects.requireNonNullElse(unread.remove(value.context()), List.<SecretValue>of())) {
+                texts.computeIfAbsent(identity(each), absent -> new ArrayDeque<>())
+                        .add(each.bytes());
             }
             Deque<ByteString> equal = texts.get(identity(value));
             return equal == null || equal.isEmpty() ? validOrSame(value).bytes() : equal.remove();

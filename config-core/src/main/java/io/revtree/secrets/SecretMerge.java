@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param secrets those of the schema that the result links; null if it has none
  * @param history returns the resealings in the history of the sides
  */
-public record SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets, CommitKeys keys, Supplier<List<Resealing>> history) {
+public record SecretMerge(
+        MergeSettings settings, @Nullable TreeSecrets secrets, CommitKeys keys, Supplier<List<Resealing>> history) {
 
     /** Creates a merge that compares secrets by their bytes. */
     public SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets, @Nullable Keyring keyring) {
@@ -61,7 +62,10 @@ public record SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets,
         byte[] own = Objects.requireNonNull(pair.after()).own();
         return secrets == null
                 ? own
-                : secrets.replaced(pair.place(), own, new SecretForms(secrets, keys, history).carrying(secrets.in(pair.place(), pair.before())));
+                : secrets.replaced(
+                        pair.place(),
+                        own,
+                        new SecretForms(secrets, keys, history).carrying(secrets.in(pair.place(), pair.before())));
     }
 
     /** Merges as {@link ThreeWayMerge#of(Tree, Tree, Tree, MergeSettings)} does. */
@@ -141,14 +145,12 @@ public record SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets,
             }
         }
 
-        
-
         /** Returns the function from the values of one side, in their order, to their identities. */
         private Function<SecretValue, Identity> identities() {
             Map<ByteString, Integer> seen = new HashMap<>();
             return value -> {
                 ByteString same = forms.identity(value);
-return new Identity(same, seen.merge(same, 1, Integer::sum));
+                return new Identity(same, seen.merge(same, 1, Integer::sum));
             };
         }
 

@@ -13,7 +13,9 @@ import io.revtree.walk.NodePlace;
 import io.revtree.wire.ByteWriter;
 import io.revtree.wire.WireCursor;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class SecretScan {
 
     private static final String ANY = "google.protobuf.Any";
+    private static final String FREE_VALUE = "google.protobuf.Value";
     private static final String FIELD_MASK = "google.protobuf.FieldMask";
 
     /** The numbers of an Any's URL or an entry's key, and of the value of both. */
@@ -44,6 +47,7 @@ final class SecretScan {
     private final NodePlace place;
     private final byte[] own;
     private final Function<SecretValue, ByteString> change;
+    private @Nullable List<SecretValue> unquoted;
     private int count;
     private long contextBytes;
 
@@ -66,6 +70,24 @@ final class SecretScan {
         return changed == null ? own : changed;
     }
 
+    /** Returns the numbers and bools in secret Structs and Values. Their contexts lack the node, so they stay equal when it moves. */
+    List<SecretValue> unquoted() {
+        List<SecretValue> found = new ArrayList<>(0);
+        unquoted = found;
+        byte[] unused = result();
+        return found;
+    }
+
+    private void noteIfUnquoted(FieldDescriptor field, WireCursor cursor, SecretPath path) {
+        if (unquoted != null
+                && field.getContainingType().getFullName().equals(FREE_VALUE)
+                && (field.getType() == FieldDescriptor.Type.DOUBLE || field.getType() == FieldDescriptor.Type.BOOL)) {
+            ByteString bytes = ByteString.copyFrom(own, cursor.start(), cursor.end() - cursor.start());
+            unquoted.add(new SecretValue(
+                    place, path.fieldPath(), counted(path.context(NodePlace.root(place.type()))), Kind.BYTES, bytes));
+        }
+    }
+
     /** @param isSecret true at and below a marked field */
     private byte @Nullable [] message(Descriptor type, int from, int to, SecretPath path, boolean isSecret, int depth) {
         if (depth > DEPTH_MAX) {
@@ -85,6 +107,9 @@ final class SecretScan {
                     || cursor.wireType() == WireFormat.WIRETYPE_START_GROUP;
             if (field == null && isSecret && canHoldText) {
                 return secret(Kind.UNREADABLE, cursor.from(), cursor.end(), path);
+            }
+            if (field != null && isSecret) {
+                noteIfUnquoted(field, cursor, path);
             }
             if (field == null || !holdsBytes(field, cursor) || !(isSecret || secrets.leadsToSecret(field))) {
                 return null;
@@ -119,11 +144,16 @@ final class SecretScan {
     }
 
     private byte @Nullable [] secret(Kind kind, int from, int to, SecretPath path) {
-        if (from == to) {
+        if (from == to || unquoted != null) {
             return null;
         }
         ByteString bytes = UnsafeByteOperations.unsafeWrap(own, from, to - from);
-        ByteString context = path.context(place);
+        ByteString changed =
+                change.apply(new SecretValue(place, path.fieldPath(), counted(path.context(place)), kind, bytes));
+        return changed.equals(bytes) ? null : changed.toByteArray();
+    }
+
+    private ByteString counted(ByteString context) {
         contextBytes += context.size();
         if (++count > SECRETS_MAX || contextBytes > CONTEXT_BYTES_MAX) {
             throw new LimitExceededException(
@@ -131,8 +161,7 @@ final class SecretScan {
                     "has more than " + SECRETS_MAX + " secrets, or their paths have more than " + CONTEXT_BYTES_MAX
                             + " bytes together; spread them over several nodes");
         }
-        ByteString changed = change.apply(new SecretValue(place, path.fieldPath(), context, kind, bytes));
-        return changed.equals(bytes) ? null : changed.toByteArray();
+        return context;
     }
 
     private byte @Nullable [] entry(Descriptor type, int from, int to, SecretPath map, boolean isSecret, int depth) {

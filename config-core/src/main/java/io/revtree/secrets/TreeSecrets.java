@@ -107,7 +107,7 @@ public final class TreeSecrets {
 
     /** Returns the nodes at some places of a tree, with their children without keys, or for true with all below them. */
     List<NodePair> nodesAt(Tree tree, Map<NodePlace, Boolean> places) {
-NodeWalk search = walkOf(tree);
+        NodeWalk search = walkOf(tree);
         Map<NodePlace, NodePair> nodes = new LinkedHashMap<>();
         places.forEach((place, isWhole) -> {
             Node node = place.in(tree);
@@ -146,6 +146,14 @@ NodeWalk search = walkOf(tree);
             return value.bytes();
         });
         return values;
+    }
+
+    /** Returns the values in the own fields of a node that {@link UnquotedSecrets} is about; none for null. */
+    List<SecretValue> unquotedIn(NodePlace place, @Nullable Node node) {
+        NodePlace typed = place.typedBy(schema.root());
+        return node == null || typed == null
+                ? List.of()
+                : new SecretScan(this, typed, node.own(), SecretValue::bytes).unquoted();
     }
 
     /** Returns own fields with other values for their secrets; the same array if none differs. */

@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the private keys that the commits may use
  * @param infos returns the transaction, author, message and expected change of a new commit, given its default message
  */
-public record BranchWriter(
-        Repository repository, Branch branch, CommitKeys keys, Function<String, CommitInfo> infos) {
+public record BranchWriter(Repository repository, Branch branch, CommitKeys keys, Function<String, CommitInfo> infos) {
 
     /** Returns the keys if the commits may use them everywhere. */
     public @Nullable Keyring keyring() {
@@ -82,9 +81,11 @@ public record BranchWriter(
         CommitObject from = repository.find(revision);
         BranchHead head = branch.head();
         return repository.reading(from, () -> {
-            UnaryOperator<Tree> edit = RestoreEdit.of(repository, path, from, head.commit(), head.tree().context());
+            UnaryOperator<Tree> edit = RestoreEdit.of(
+                    repository, path, from, head.commit(), head.tree().context());
             checkMayCommit();
             CommitInfo info = infos.apply("restore " + path + " from " + revision);
+            repository.noteSource(info.sealing(), from);
             CommitAttempt attempt = newest -> new BranchUpdate.Change(repository
                     .merger(newest.commit().schema(), keys, branch.head().commit(), from)
                     .carried(newest.tree(), edit.apply(newest.tree())));

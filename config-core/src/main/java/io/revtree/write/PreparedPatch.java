@@ -65,6 +65,13 @@ public final class PreparedPatch implements PreparedCommit {
 
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
         return head -> new BranchUpdate.Change(patch.applyTo(
-                head.tree(), writer.repository().merger(head.commit().schema(), writer.keys(), writer.branch().head().commit(), source), decide));
+                head.tree(),
+                writer.repository()
+                        .merger(
+                                head.commit().schema(),
+                                writer.keys(),
+                                writer.branch().head().commit(),
+                                source),
+                decide));
     }
 }

@@ -112,7 +112,8 @@ class BranchMergeTest {
                             .commit());
             await(secondStarted);
             CountDownLatch merged = new CountDownLatch(1);
-            PinnedMerge merge = new PinnedMerge(repository, main, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED).prepare();
+            PinnedMerge merge =
+                    new PinnedMerge(repository, main, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED).prepare();
             Future<CommitObject> third = threads.submit(() -> main.commit(info("merge"), head -> {
                         BranchUpdate next = merge.onto(head);
                         merged.countDown();

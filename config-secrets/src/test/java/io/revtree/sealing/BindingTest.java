@@ -161,7 +161,7 @@ class BindingTest {
                 List.of(root, holder.with(CommitOptions.standard().withoutKeyring()))) {
             assertThatThrownBy(() -> keyless.move(A, "/devices/c"))
                     .isInstanceOf(SecretException.class)
-                    .hasMessageContaining("--key-file");
+                    .hasMessageContaining(keyless instanceof ConfigRoot ? "--key-file" : "may reveal");
         }
         holder.move(A, "/devices/c");
         root.refresh();

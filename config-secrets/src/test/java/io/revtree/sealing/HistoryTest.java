@@ -351,8 +351,9 @@ class HistoryTest {
     void hooksAndTransactionsGetSealedTextsForPlainValuesFromHistory() {
         ConfigRoot old = fleets.createUnmarked();
         old.tag("plain");
-old.setField(A, "password", "newer");
-old.branch("side", "main").add("/devices", device("c").setPassword(PLAIN).build());
+        old.setField(A, "password", "newer");
+        old.branch("side", "main")
+                .add("/devices", device("c").setPassword(PLAIN).build());
         ConfigRoot root = fleets.with(fleets.marked(), false);
         root.upgradeSchema("mark");
         List<ConfigChange> seen = new ArrayList<>();

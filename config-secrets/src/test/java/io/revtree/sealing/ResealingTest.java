@@ -77,7 +77,7 @@ class ResealingTest {
         root.add("/devices", device("c").addSpares(login("x", PLAIN)).build());
         root.tag("added");
         ConfigTransaction begun = root.begin();
-        begun.setField(A, "password", "right");
+        begun.update(A, device("a").setPassword("right").build());
         reseal(root);
 
         root.revert("added");
@@ -139,7 +139,10 @@ class ResealingTest {
         reseal(root);
         root.prune(Retention.lastCommits(1));
 
-        assertThat(refusal(() -> root.restore(A, "old"))).singleElement().asString().contains("private key");
+        assertThat(refusal(() -> root.restore(A, "old")))
+                .singleElement()
+                .asString()
+                .contains("private key");
         assertThat(fleets.keyHolder().restore(A, "old")).isEqualTo(root.head().commit());
     }
 }

@@ -154,9 +154,11 @@ public final class Permit {
 
     /** Returns the reason for which the login may give the caller too few rights, with the remedy; null if none is known. */
     public @Nullable String warning() {
-        boolean areLeftOut = caller.claims().containsKey("_claim_names.groups") || caller.claims().containsKey("hasgroups");
+        boolean areLeftOut = caller.claims().containsKey("_claim_names.groups")
+                || caller.claims().containsKey("hasgroups");
         return areLeftOut && caller.groups().isEmpty()
-                ? "the issuer " + caller.issuer() + " has left the groups out of the token, because the user has too many;"
+                ? "the issuer " + caller.issuer()
+                        + " has left the groups out of the token, because the user has too many;"
                         + " let it send only the groups that are assigned to the application"
                 : null;
     }
@@ -164,7 +166,8 @@ public final class Permit {
     /** Refuses a caller to whom no rule grants anything to read. A valid login alone grants nothing. */
     public void requireAnyRight() {
         if (readable() == Region.NONE) {
-            throw RequestException.forbidden("no rule grants " + caller.name() + " anything; " + Objects.requireNonNullElse(warning(), "ask an admin for one"));
+            throw RequestException.forbidden("no rule grants " + caller.name() + " anything; "
+                    + Objects.requireNonNullElse(warning(), "ask an admin for one"));
         }
     }
 
@@ -177,6 +180,7 @@ public final class Permit {
 
     /** Returns the refusal of an action for which the caller has no rule. */
     public RequestException refusal(String action) {
-        return RequestException.forbidden(caller.name() + " may not " + action + "; " + Objects.requireNonNullElse(warning(), "ask an admin for the right"));
+        return RequestException.forbidden(caller.name() + " may not " + action + "; "
+                + Objects.requireNonNullElse(warning(), "ask an admin for the right"));
     }
 }
