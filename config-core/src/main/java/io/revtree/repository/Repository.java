@@ -59,7 +59,7 @@ public final class Repository {
     /** Size of a part of a large object, with some room for its envelope. */
     private static final long BLOB_BYTES_NEEDED = Envelope.PART_BYTES + 16 * 1024;
 
-    private final KvStore store;
+    private final TreeStore store;
     private final Settings settings;
     private final TreeContext context;
     private final TreeContexts contexts;
@@ -85,7 +85,7 @@ public final class Repository {
      * @param openedHead see {@link #openedHead}
      */
     Repository(
-            KvStore store,
+            TreeStore store,
             Settings settings,
             StoreMeta meta,
             ObjectReader reader,
@@ -460,6 +460,21 @@ public final class Repository {
     /** Returns the store that holds the tree. */
     public KvStore store() {
         return store;
+    }
+
+    /** Reports a sign that the store has lost acknowledged writes. */
+    public void wentBack(String evidence) {
+        owner.settings.observer().storeWentBack(evidence);
+    }
+
+    /** Returns why this process's last write of a ref failed; null if it did not. */
+    public @Nullable String writeProblem() {
+        return store.writeProblem();
+    }
+
+    /** Checks that the store still holds this tree, and throws StoreUnavailableException if not. */
+    public void checkTree() {
+        store.checkTree();
     }
 
     /** Returns the ref with the cuts of history. */
