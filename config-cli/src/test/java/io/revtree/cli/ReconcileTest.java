@@ -175,6 +175,25 @@ class ReconcileTest {
     }
 
     @Test
+    void aTargetThatMovesAlongWithItsProfileGetsBothPathsAndTheStateThatWasTried() {
+        root.move("/switches/a", "/switches/office");
+        root.remove("/switches/b");
+        cli.run("schema", "--refers-to", "lab.Switch.name=/profiles");
+        root.refresh();
+        try (RunningCommand push = start("/switches/*", RECORD + "; [ $(wc -l <calls) -gt 1 ] || exit 65")) {
+            awaitState(push, "/switches/office", State.FAILED);
+            root.move("/profiles/office", "/profiles/desk");
+            awaitArrival(push);
+        }
+
+        List<JsonObject> calls = calls();
+        assertThat(calls).hasSize(3);
+        assertMembers(calls.get(1), "{removed: true, applied: null, moved_to: '/switches/desk'}");
+        assertThat(calls.get(1).get("tried")).isEqualTo(calls.get(0).get("wanted"));
+        assertMembers(calls.get(2), "{path: '/switches/desk', moved_from: '/switches/office'}");
+    }
+
+    @Test
     @Tag("ci")
     void theScriptOfTheManualWorksBesideAServerOnRocksDb() throws IOException {
         assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
@@ -199,6 +218,11 @@ class ReconcileTest {
                 awaitArrival(push);
                 assertThat(folder.resolve("a.conf")).hasContent("vlan 10");
                 assertThat(folder.resolve("b.conf")).hasContent("vlan 20");
+
+                root.move("/switches/b", "/switches/c");
+                awaitArrival(push);
+                assertThat(folder.resolve("b.conf")).doesNotExist();
+                assertThat(folder.resolve("c.conf")).hasContent("vlan 20");
 
                 root.setField("/profiles/office", "vlan", 0);
                 assertThat(awaitState(push, "/switches/a", State.FAILED).error())

@@ -5,15 +5,27 @@ import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The due targets in one committed state of the records, from which the holder of the lease picks its calls. Immutable. */
 public final class Agenda {
 
+    /** The kind of a target's next call. */
+    public enum Kind {
+        REMOVAL,
+        /** The first call for a node. */
+        ADDITION,
+        /** The second call of a move. */
+        ARRIVAL,
+        UPDATE
+    }
+
     /**
      * A due target.
      *
+     * @param since the sequence of the first commit that it needs a call for
      * @param hasFailed whether its last call failed
      * @param nextTry the end of its backoff; null for none, as after a change or a retry
      * @param openLease the number of the lease under which a call is open; 0 for none
@@ -21,7 +33,13 @@ public final class Agenda {
      * @param isUrgent whether it is due because a commit was taken back, so that no brake holds it
      */
     public record Entry(
-            boolean hasFailed, @Nullable Instant nextTry, long openLease, Duration openTimeout, boolean isUrgent) {}
+            Kind kind,
+            long since,
+            boolean hasFailed,
+            @Nullable Instant nextTry,
+            long openLease,
+            Duration openTimeout,
+            boolean isUrgent) {}
 
     private final Records records;
     private final CommitState head;
@@ -55,18 +73,34 @@ public final class Agenda {
     }
 
     /**
-     * Passes on the targets that differ from an earlier agenda, or all for null. The entry is null for a target that needs no call.
+     * Passes on the targets that differ from an earlier agenda, or all for null. The entry is null for a target that needs no call, or waits
+     * for the removal of its old path.
      *
      * @throws io.revtree.CorruptObjectException if the earlier state has been collected
      */
     public void changesSince(@Nullable Agenda earlier, BiConsumer<String, @Nullable Entry> changes) {
-        records.pendingSince(
-                earlier == null ? null : earlier.records,
-                (path, row) -> changes.accept(path, row == null || row.getWaits() ? null : entry(row)));
+        records.pendingSince(earlier == null ? null : earlier.records, (old, row) -> {
+            changes.accept(Records.path(row == null ? Objects.requireNonNull(old) : row), entry(row));
+            if (old != null && !old.getMovedTo().isEmpty()) {
+                changes.accept(old.getMovedTo(), entry(records.pending(old.getMovedTo())));
+            }
+        });
     }
 
-    private static Entry entry(Pending row) {
+    private static Kind kind(Pending row) {
+        if (row.getRemoved() || row.getVacates()) {
+            return Kind.REMOVAL;
+        }
+        return !row.getMovedFrom().isEmpty() ? Kind.ARRIVAL : row.getHasResult() ? Kind.UPDATE : Kind.ADDITION;
+    }
+
+    private @Nullable Entry entry(@Nullable Pending row) {
+        if (row == null || row.getWaits() || Handovers.awaited(records, row) != null) {
+            return null;
+        }
         return new Entry(
+                kind(row),
+                row.getSince(),
                 !row.getError().isEmpty(),
                 row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
                 row.getOpen().getLease(),

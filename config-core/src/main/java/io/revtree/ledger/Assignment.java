@@ -8,6 +8,7 @@ import io.revtree.ConfigView;
 import io.revtree.LimitExceededException;
 import io.revtree.SecretException;
 import io.revtree.Violation;
+import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.repository.Repository;
@@ -28,7 +29,7 @@ public final class Assignment {
     static final int READS_MAX = 10_000;
 
     /** Largest target, so that its record fits into one node. */
-    private static final int BYTES_MAX = 24 << 20;
+    static final int BYTES_MAX = 24 << 20;
 
     /**
      * The place of a call among the others.
@@ -42,6 +43,7 @@ public final class Assignment {
     private final Ledger ledger;
     private final CommitState state;
     private final String path;
+    private final Pending row;
     private final Attempt attempt;
     private final ByteString digest;
     private final @Nullable ByteString applied;
@@ -49,12 +51,13 @@ public final class Assignment {
 
     private volatile ByteString content = ByteString.EMPTY;
 
-    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Attempt attempt) {
+    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Pending row, Attempt attempt) {
         this.ledger = ledger;
         this.state = state;
         this.path = path;
         this.attempt = attempt;
-        this.digest = state.digest(path);
+        this.row = row;
+        this.digest = row.getVacates() ? Read.ABSENT : state.digest(path);
         this.applied = last != null && last.hasApplied() ? last.getApplied().getState() : null;
     }
 
@@ -74,6 +77,23 @@ public final class Assignment {
         return digest.isEmpty();
     }
 
+    /** Returns the new path of a target that is removed by a move, as the program spells it; otherwise null. */
+    public @Nullable String movedTo() {
+        return row.getMovedTo().isEmpty() ? null : programPath(row.getMovedTo()).toString();
+    }
+
+    /** Returns the old path of a target that is added by a move, as the program spells it; otherwise null. */
+    public @Nullable String movedFrom() {
+        return isRemoved() || row.getMovedFrom().isEmpty()
+                ? null
+                : programPath(row.getMovedFrom()).toString();
+    }
+
+    /** Returns {@link #movedTo} as it is recorded. */
+    String destination() {
+        return row.getMovedTo();
+    }
+
     /**
      * Reads the target, which must precede a success.
      *
@@ -90,19 +110,29 @@ public final class Assignment {
             throw new LimitExceededException(
                     path, "a target has at most " + BYTES_MAX + " bytes; use a pattern for the nodes below it");
         }
-        content = sealed.toByteString();
         ReadHooks revealer = revealer(revealed, Assignment::refuse);
-        return revealer == null && programTree() == state.tree()
+        Message wanted = revealer == null && programTree() == state.tree()
                 ? sealed
                 : programTree().read(programPath(), -1, revealer);
+        content = sealed.toByteString();
+        return wanted;
     }
 
     /** Returns the applied state, or null. A secret of a lost key stays sealed: otherwise no later state could be applied either. */
     public @Nullable Message readApplied(@Nullable Consumer<ByteString> revealed) {
+        return readCopy(applied, revealed);
+    }
+
+    /** Returns the last state that was tried without success since, or null. */
+    public @Nullable Message readTried(@Nullable Consumer<ByteString> revealed) {
+        return readCopy(row.getTried().isEmpty() ? null : row.getTried(), revealed);
+    }
+
+    private @Nullable Message readCopy(@Nullable ByteString copy, @Nullable Consumer<ByteString> revealed) {
         boolean hasKeys = ledger.repository().settings().keyring() != null;
-        return applied == null
+        return copy == null
                 ? null
-                : new DetachedNode(programTree(), programPath(), applied)
+                : new DetachedNode(programTree(), programPath(), copy)
                         .read(revealer(revealed, hasKeys ? spoiled -> {} : Assignment::refuse));
     }
 
@@ -113,7 +143,11 @@ public final class Assignment {
 
     /** Returns the path of the target as the program spells it, whose schema may be older or newer than the stored one. */
     public ConfigPath programPath() {
-        ConfigPath stored = ConfigPath.parse(path);
+        return programPath(path);
+    }
+
+    private ConfigPath programPath(String recorded) {
+        ConfigPath stored = ConfigPath.parse(recorded);
         Tree tree = programTree();
         return tree == state.tree()
                 ? stored

@@ -56,6 +56,10 @@ final class CommitState {
         return tree;
     }
 
+    boolean has(String target) {
+        return tree.find(ConfigPath.parse(target)) != null;
+    }
+
     /** Returns the digest of a target, which is the id of its node. */
     ByteString digest(String target) {
         Node node = tree.find(ConfigPath.parse(target));

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,10 +38,15 @@ final class Comparison {
     private final CommitState head;
     private final Cursor cursor;
     private final Resealer resealer;
+    private final TargetPattern pattern;
+    private final Lineage lineage;
 
     private final boolean continues;
 
-    Comparison(Repository repository, Records records, CommitState head) {
+    /** The targets that were removed between the two calls of a move, unless they have moved on. */
+    private final Map<String, String> lostArrivals = new TreeMap<>();
+
+    Comparison(Repository repository, Records records, CommitState head, Ledger.Merges merges) {
         this.repository = repository;
         this.records = records;
         this.timeline = new Timeline(repository, head);
@@ -48,6 +54,8 @@ final class Comparison {
         this.cursor = records.header().getCursor();
         this.continues = head.continues(cursor);
         this.resealer = new Resealer(repository, timeline);
+        this.pattern = TargetPattern.parse(records.header().getPattern());
+        this.lineage = new Lineage(repository, pattern, head, merges);
     }
 
     CommitState head() {
@@ -71,7 +79,6 @@ final class Comparison {
                 .setSchema(bytes(commit.schema()))
                 .setBirth(head.birth())
                 .build();
-        TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
         if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
             pattern.check(head.tree()); // without targets, it may name a field that its program has not stored yet
         }
@@ -84,14 +91,72 @@ final class Comparison {
         boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
         Set<String> affected = keepsSchema ? affected(known) : null;
         if (affected == null) {
-            compareAll(pattern, keepsSchema);
+            compareAll(keepsSchema);
         } else {
             compareSome(List.copyOf(affected));
+        }
+        if (affected == null || !affected.isEmpty()) {
+            followMoves();
         }
         if (continues && records.pending().findAny().isPresent()) {
             timeline.takeBacksAfter(cursor.getSequence()).forEach(this::hurry);
         }
         records.header().setCursor(next);
+    }
+
+    private void followMoves() {
+        Map<String, String> destinations = new TreeMap<>(lostArrivals);
+        CommitObject start = find(cursor.getCommit());
+        if (start != null) {
+            destinations.putAll(lineage.since(start));
+        }
+        if (!destinations.isEmpty()) {
+            Handovers handovers = new Handovers(
+                    records,
+                    path -> Pending.newBuilder()
+                            .setSince(continues ? cursor.getSequence() + 1 : 0)
+                            .setSinceTime(repository.now()));
+            compareSome(handovers.record(destinations, path -> contentAt(cursor.getCommit(), path)));
+        }
+    }
+
+    /** Returns the path at the head of a target of an earlier commit, or {@link Lineage#GONE}. */
+    String whereIs(String path, CommitObject earlier) {
+        return lineage.since(earlier).getOrDefault(path, head.has(path) ? path : Lineage.GONE);
+    }
+
+    /** Returns the targets that were added by the commit that removed a pending one. */
+    Set<String> replacements(Pending removed) {
+        String path = Records.path(removed);
+        try {
+            Step step = timeline.stepTo(Math.max(
+                    1,
+                    timeline.firstWith(removed.getSince(), state -> !state.has(path))
+                            .sequence()));
+            return step == null || !step.removes(path) ? Set.of() : step.added(records);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return Set.of();
+        }
+    }
+
+    /** Returns the state of a target at an earlier commit, sealed as at the head; empty if it cannot be read. */
+    ByteString contentAt(ByteString commit, String path) {
+        try {
+            CommitObject earlier = find(commit);
+            CommitState state = earlier == null ? null : head.ancestor(repository, earlier);
+            ByteString content = state == null || !state.has(path) ? ByteString.EMPTY : state.content(path);
+            return content.size() > Assignment.BYTES_MAX ? ByteString.EMPTY : resealer.sealed(path, content);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return ByteString.EMPTY;
+        }
+    }
+
+    private @Nullable CommitObject find(ByteString commit) {
+        try {
+            return commit.isEmpty() ? null : repository.commits().read(BlobId.of(commit.toByteArray(), 0));
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return null;
+        }
     }
 
     /** Frees the targets from the brakes that a commit made due by taking another one back. */
@@ -154,7 +219,7 @@ final class Comparison {
     }
 
     /** Reads each tree from end to end, which lets it read ahead. */
-    private void compareAll(TargetPattern pattern, boolean keepsSchema) {
+    private void compareAll(boolean keepsSchema) {
         Map<String, ByteString> digests = new LinkedHashMap<>();
         records.pending().forEach(row -> digests.put(Records.path(row), Read.ABSENT));
         pattern.differing(head.tree().emptied(), head.tree(), path -> digests.put(path, head.digest(path)));
@@ -177,10 +242,7 @@ final class Comparison {
         digests.forEach((path, digest) -> compare(path, digest, null));
         if (!keepsSchema && !cursor.getSchema().isEmpty()) {
             BlobId schema = BlobId.of(cursor.getSchema().toByteArray(), 0);
-            records.pending()
-                    .filter(row -> !row.getError().isEmpty())
-                    .forEach(row -> records.putPending(
-                            Records.path(row), row.toBuilder().setError(resealer.error(row.getError(), schema))));
+            records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, schema)));
         }
     }
 
@@ -198,7 +260,10 @@ final class Comparison {
     private void compare(String path, ByteString digest, @Nullable ResultOrBuilder last) {
         boolean isSame = head.isSameFor(digest, last);
         Pending old = records.pending(path);
-        if (isSame && (old == null || !old.getUncertain())) {
+        if (old != null && !old.getMovedFrom().isEmpty() && digest.isEmpty()) {
+            lostArrivals.put(path, Lineage.GONE);
+        }
+        if (isSame && (old == null || !(old.getUncertain() || Handovers.isInvolved(old)))) {
             records.putPending(path, null);
             return;
         }

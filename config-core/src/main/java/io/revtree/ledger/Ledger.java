@@ -39,11 +39,19 @@ public final class Ledger {
         ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
     }
 
+    /** Source of the second parents that merges with a deadline lack, which a higher package records. */
+    @FunctionalInterface
+    public interface Merges {
+        /** Returns the merged commits by the commits that have brought them. */
+        Map<BlobId, BlobId> read();
+    }
+
     private static final int STATES_KEPT = 3;
 
     private final Repository repository;
     private final Branches branches;
     private final Views views;
+    private final Merges merges;
     private final String name;
     private final String pattern;
     private final String branchName;
@@ -59,10 +67,18 @@ public final class Ledger {
         }
     });
 
-    Ledger(Repository repository, Branches branches, Views views, String name, String pattern, String branch) {
+    Ledger(
+            Repository repository,
+            Branches branches,
+            Views views,
+            Merges merges,
+            String name,
+            String pattern,
+            String branch) {
         this.repository = repository;
         this.branches = branches;
         this.views = views;
+        this.merges = merges;
         this.name = name;
         this.pattern = pattern;
         this.branchName = branch;
@@ -138,6 +154,13 @@ public final class Ledger {
                     Pending old = records.pending(path);
                     Pending.Builder due =
                             Pending.newBuilder().setUncertain(true).setSinceTime(now);
+                    if (old != null) {
+                        due.setTried(old.getTried())
+                                .setVacates(old.getVacates())
+                                .setMovedTo(old.getMovedTo())
+                                .setMovedFrom(old.getMovedFrom())
+                                .addAllStrays(old.getStraysList());
+                    }
                     records.putPending(path, Comparison.setRemoved(due, old != null && old.getRemoved()));
                 });
     }
@@ -251,7 +274,7 @@ public final class Ledger {
         if (records.header().hasCursor() && !state.continues(records.header().getCursor())) {
             state = stateOf(refresh());
         }
-        Comparison comparison = new Comparison(repository, records, state);
+        Comparison comparison = new Comparison(repository, records, state, merges);
         comparison.run(recent::get);
         return comparison;
     }

@@ -1,5 +1,6 @@
 package io.revtree.ledger;
 
+import com.google.protobuf.ByteString;
 import io.revtree.history.CommitObject;
 import io.revtree.ledger.LedgerProtos.Applied;
 import io.revtree.ledger.LedgerProtos.Header;
@@ -70,7 +71,10 @@ public final class LedgerEdit {
         List<Assignment> begun = new ArrayList<>();
         for (String path : paths) {
             Pending pending = records.pending(path);
-            if (pending != null && !pending.getWaits() && !isHeld(pending)) {
+            if (pending != null
+                    && !pending.getWaits()
+                    && !isHeld(pending)
+                    && Handovers.awaited(records, pending) == null) {
                 begun.add(begin(path, pending, timeout));
             }
         }
@@ -84,22 +88,51 @@ public final class LedgerEdit {
     private Assignment begin(String path, Pending old, Duration timeout) {
         long number = header.getCall() + 1;
         header.setCall(number).setUncollected(header.getUncollected() + 1);
-        OpenCall.Builder call = OpenCall.newBuilder()
+        Pending.Builder pending =
+                withTried(old.toBuilder(), comparison.contentAt(old.getOpen().getCommit(), path));
+        Result last = records.result(path);
+        var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, last != null && !old.getUncertain());
+        Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
+        OpenCall.Builder open = OpenCall.newBuilder()
                 .setNumber(number)
                 .setLease(header.getLease())
-                .setTimeoutMillis(timeout.toMillis());
+                .setTimeoutMillis(timeout.toMillis())
+                .setCommit(
+                        call.isRemoved()
+                                ? ByteString.EMPTY
+                                : Comparison.bytes(head.commit().id()));
         records.putPending(
                 path,
-                old.toBuilder()
-                        .setOpen(call)
+                pending.setOpen(open)
                         .setUncertain(true)
-                        .setAttempts(old.getAttempts() + 1)
+                        .setAttempts(attempt.count())
                         .clearNextTry()
                         .clearCountsAsRemoval());
-        Result last = records.result(path);
-        boolean isCertain = last != null && !old.getUncertain();
-        return new Assignment(
-                ledger, head, path, last, new Assignment.Attempt(number, old.getAttempts() + 1, isCertain));
+        // The addition has not waited for a removal that failed permanently.
+        if (!old.getMovedTo().isEmpty() && repeat(old.getMovedTo())) {
+            records.putPending(old.getMovedTo(), uncertain(old.getMovedTo()).setMovedFrom(path));
+        }
+        return call;
+    }
+
+    /** Makes a target due whose device a call for another path may have changed; returns false if it has had no call to repeat. */
+    private boolean repeat(String path) {
+        boolean repeats = head.has(path) && Handovers.holds(records, path);
+        if (repeats) {
+            makeDue(path);
+        }
+        return repeats;
+    }
+
+    private static Pending.Builder withTried(Pending.Builder pending, ByteString state) {
+        return state.isEmpty() ? pending : pending.setTried(state);
+    }
+
+    private Pending.Builder endedInDoubt(Pending.Builder pending, Assignment call) {
+        ByteString state = call.content();
+        return withTried(
+                pending.clearOpen(),
+                hasOtherSchema(call) ? comparison.resealer().sealed(call.path(), state) : state);
     }
 
     /** Records a success for the state that the call was given. The target stays due if the head has another one. */
@@ -108,6 +141,21 @@ public final class LedgerEdit {
         if (old == null) {
             return;
         }
+        String path = call.path();
+        boolean isMove = !call.destination().isEmpty();
+        if (call.isRemoved()
+                && (old.getOpen().getAgain() || (isMove && old.getMovedTo().isEmpty()))) {
+            // The path keeps its device and its states: for a retry, or because the move that spared the device is off.
+            records.putPending(path, Comparison.dueAtOnce(old.toBuilder().clearOpen()));
+            return;
+        }
+        if (call.isRemoved() && !isMove && !old.getError().isEmpty()) {
+            comparison.replacements(old).forEach(this::repeat); // they did not wait, and one may be the same device
+        }
+        settle(call, old);
+    }
+
+    private void settle(Assignment call, Pending old) {
         String path = call.path();
         Result.Builder result = null;
         if (!call.isRemoved()) {
@@ -125,18 +173,24 @@ public final class LedgerEdit {
 
         Pending.Builder pending =
                 Pending.newBuilder().setRemoved(old.getRemoved()).setCountsAsRemoval(old.getCountsAsRemoval());
-        if (old.getOpen().getAgain() || old.getTakeBack() >= firstAfter(call)) {
+        Handovers.carryOver(call, old, pending);
+        boolean isHalfDone = call.isRemoved() && old.getVacates();
+        boolean repeats = old.getOpen().getAgain();
+        if (repeats || isHalfDone || old.getTakeBack() >= firstAfter(call)) {
             pending.setTakeBack(old.getTakeBack());
         }
         if (!isSame) {
             comparison.hurry(pending, path, result, firstAfter(call));
         }
-        if (old.getOpen().getAgain()) {
-            pending.setUncertain(true).setSince(old.getSince()).setSinceTime(old.getSinceTime());
+        if (repeats) {
+            pending.setUncertain(true);
+        }
+        if (repeats || isHalfDone || (isSame && Handovers.isInvolved(pending))) {
+            pending.setSince(old.getSince()).setSinceTime(old.getSinceTime());
         } else if (!isSame) {
             comparison.dueSince(pending, path, result, firstAfter(call));
         }
-        records.putPending(path, isSame && !pending.getUncertain() ? null : pending);
+        records.putPending(path, isSame && !pending.getUncertain() && !Handovers.isInvolved(pending) ? null : pending);
     }
 
     /**
@@ -155,13 +209,14 @@ public final class LedgerEdit {
         if (last != null && last.hasApplied()) {
             result.setApplied(last.getApplied().toBuilder().clearReads().addAllReads(Records.appliedReads(last)));
         }
-        Pending.Builder pending = withError(old, call, error).clearOpen();
+        Pending.Builder pending = endedInDoubt(withError(old, call, error), call);
         pending.setCountsAsFailure(isOfDevice ? pending.getCountsAsFailure() : old.getCountsAsFailure());
         if (backoff == null) {
             pending.setRefusedBefore(firstAfter(call));
         }
         if (old.getOpen().getAgain()
-                || !head.isSameFor(call.path(), result)
+                || !head.isSameFor(old.getVacates() ? Read.ABSENT : head.digest(call.path()), result)
+                || !call.destination().equals(old.getMovedTo())
                 || (old.getTakeBack() > 0 && old.getTakeBack() >= firstAfter(call))) {
             comparison.hurry(pending, call.path(), result, firstAfter(call));
             Comparison.dueAtOnce(pending);
@@ -186,10 +241,23 @@ public final class LedgerEdit {
     public void abandoned(Assignment call) {
         Pending.Builder pending = uncertain(call.path());
         if (openFor(call) != null) {
-            pending.clearOpen();
+            endedInDoubt(pending, call);
+        } else if (repeatsAtNewPath(call) && !head.has(call.path())) {
+            return; // a further removal would wipe the device
         }
         records.putPending(call.path(), pending.setSince(Math.min(pending.getSince(), firstAfter(call))));
         makeDue(call.path());
+    }
+
+    /** Makes the present path of a late call's device due; returns false if the device has not moved. */
+    private boolean repeatsAtNewPath(Assignment call) {
+        String then = call.destination().isEmpty() ? call.path() : call.destination();
+        String path = comparison.whereIs(then, call.state().commit());
+        boolean hasMoved = !path.equals(Lineage.GONE) && !path.equals(call.path());
+        if (hasMoved) {
+            repeat(path);
+        }
+        return hasMoved;
     }
 
     /** Returns assignments for observing the next applied or drifted targets after a path, which may be empty. */
@@ -197,7 +265,13 @@ public final class LedgerEdit {
         return records.results("", after)
                 .filter(row -> isObservable(Records.path(row)) && !isBusy.test(Records.path(row)))
                 .limit(limit)
-                .map(row -> new Assignment(ledger, head, Records.path(row), row, new Assignment.Attempt(0, 0, false)))
+                .map(row -> new Assignment(
+                        ledger,
+                        head,
+                        Records.path(row),
+                        row,
+                        Pending.getDefaultInstance(),
+                        new Assignment.Attempt(0, 0, false)))
                 .toList();
     }
 
@@ -281,6 +355,7 @@ public final class LedgerEdit {
     private Pending.Builder withError(Pending old, Assignment call, String error) {
         return old.toBuilder()
                 .setError(recordable(call, error))
+                .setLastAttempt(now)
                 .setCountsAsFailure(old.getCountsAsFailure() || old.getError().isEmpty());
     }
 

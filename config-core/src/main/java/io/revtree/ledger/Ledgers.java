@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +56,8 @@ public final class Ledgers implements Reconcilers {
     /** The nodes that exist as targets for the caller. */
     private final NodeSet visible;
 
+    private volatile Ledger.Merges merges = Map::of;
+
     public Ledgers(Repository repository, Branches branches, Ledger.Views views) {
         this(repository, branches, views, new ConcurrentHashMap<>(), NodeSet.ALL);
     }
@@ -74,7 +77,14 @@ public final class Ledgers implements Reconcilers {
 
     /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
     public Reconcilers within(NodeSet nodes) {
-        return new Ledgers(repository, branches, views, readers, nodes);
+        Ledgers part = new Ledgers(repository, branches, views, readers, nodes);
+        part.traceThrough(merges);
+        return part;
+    }
+
+    /** Lets moves be traced through merges with a deadline. Call it before any other method. */
+    public void traceThrough(Ledger.Merges source) {
+        merges = source;
     }
 
     private LedgerReport shown(LedgerReport report) {
@@ -101,7 +111,7 @@ public final class Ledgers implements Reconcilers {
         Tree tree = branches.open(branch).refresh().tree();
         targets.check(tree);
         targets.checkType(tree, type);
-        Ledger ledger = new Ledger(repository, branches, views, name, targets.toString(), branch);
+        Ledger ledger = new Ledger(repository, branches, views, merges, name, targets.toString(), branch);
         ledger.register();
         return ledger;
     }
@@ -138,9 +148,18 @@ public final class Ledgers implements Reconcilers {
      * new schema, which may seal secrets anew, or one that takes another back. A failure is only logged.
      */
     public void follow(String branch) {
+        follow(branch::equals);
+    }
+
+    /** Does the same for all branches before a prune, which may drop the commits by which moves are recognised. */
+    public void followAll() {
+        follow(branch -> true);
+    }
+
+    private void follow(Predicate<String> isFollowed) {
         try {
             for (String name : names()) {
-                follow(branch, name);
+                follow(isFollowed, name);
             }
         } catch (RuntimeException e) {
             if (!repository.isClosed()) {
@@ -151,11 +170,11 @@ public final class Ledgers implements Reconcilers {
         }
     }
 
-    private void follow(String branch, String name) {
+    private void follow(Predicate<String> isFollowed, String name) {
         try {
             Ledger ledger = reader(name).ledger();
-            if (ledger.branch().equals(branch)) {
-                Agenda unused = ledger.edit(false, edit -> {});
+            if (isFollowed.test(ledger.branch())) {
+                Agenda unused = ledger.edit(true, edit -> {});
             }
         } catch (ConfigException e) {
             LOG.warn("The records of the reconciler {} do not follow its branch: {}", name, e.getMessage());
@@ -309,7 +328,7 @@ public final class Ledgers implements Reconcilers {
             throw unknown(name);
         }
         BiFunction<String, String, Ledger> ledgers =
-                (pattern, branch) -> new Ledger(repository, branches, views, name, pattern, branch);
+                (pattern, branch) -> new Ledger(repository, branches, views, merges, name, pattern, branch);
         return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, ledgers, () -> unknown(name)));
     }
 

@@ -268,11 +268,9 @@ final class Records {
         return (row != null && counts.apply(row) ? 1 : 0) - (old != null && counts.apply(old) ? 1 : 0);
     }
 
-    /** Passes on the pending targets that differ from those of earlier records; null for one that is not pending any more. */
-    void pendingSince(@Nullable Records earlier, BiConsumer<String, @Nullable Pending> changes) {
-        pending.changesSince(
-                earlier == null ? null : earlier.pending,
-                (old, row) -> changes.accept(path(row == null ? Objects.requireNonNull(old) : row), row));
+    /** Passes on the pending targets that differ from those of earlier records, as the old record and the new one. */
+    void pendingSince(@Nullable Records earlier, BiConsumer<@Nullable Pending, @Nullable Pending> changes) {
+        pending.changesSince(earlier == null ? null : earlier.pending, (old, row) -> changes.accept(old, row));
     }
 
     /** Returns the paths of the first targets at or below a place that follow a path, which may be empty. */

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.repository.Repository;
@@ -72,6 +73,23 @@ final class Resealer {
         ByteString sealed = isApplied ? head.content(path) : sealed(secrets, path, old);
         hasSealed |= !sealed.equals(old);
         result.getAppliedBuilder().setState(sealed);
+    }
+
+    /** Returns a pending target of an earlier schema with the sealing of the head. */
+    Pending.Builder sealed(Pending row, BlobId schema) {
+        String path = Records.path(row);
+        Pending.Builder next =
+                row.toBuilder().setTried(sealed(path, row.getTried())).clearStrays();
+        row.getStraysList().forEach(stray -> next.addStrays(sealed(path, stray)));
+        return row.getError().isEmpty() ? next : next.setError(error(row.getError(), schema));
+    }
+
+    /** Returns a copy of a target with the sealing of the head. */
+    ByteString sealed(String path, ByteString content) {
+        TreeSecrets secrets = repository.secrets().of(timeline.head().commit().schema());
+        ByteString sealed = secrets == null || content.isEmpty() ? content : sealed(secrets, path, content);
+        hasSealed |= !sealed.equals(content);
+        return sealed;
     }
 
     private ByteString sealed(TreeSecrets secrets, String path, ByteString content) {

@@ -30,6 +30,10 @@ record Step(CommitState before, CommitState after) {
         return targets(records, path -> changes(path, null), counts);
     }
 
+    Set<String> added(Records records) {
+        return targets(records, path -> !before.has(path), reader -> false);
+    }
+
     private Set<String> targets(Records records, Predicate<String> differs, Predicate<Reader> counts) {
         Set<String> targets = new LinkedHashSet<>(); // mostly in the order of their records, which share chunks
         TargetPattern.parse(records.header().getPattern()).differing(before.tree(), after.tree(), targets::add);

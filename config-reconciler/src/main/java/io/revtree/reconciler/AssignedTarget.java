@@ -84,6 +84,21 @@ final class AssignedTarget<M extends Message> implements Target<M> {
     }
 
     @Override
+    public @Nullable M tried() {
+        return type.cast(assignment.readTried(revealed));
+    }
+
+    @Override
+    public @Nullable String movedTo() {
+        return assignment.movedTo();
+    }
+
+    @Override
+    public @Nullable String movedFrom() {
+        return assignment.movedFrom();
+    }
+
+    @Override
     public boolean isCertain() {
         return assignment.attempt().isCertain();
     }

@@ -1,19 +1,16 @@
 package io.revtree.reconciler;
 
 import io.revtree.ledger.Agenda;
+import io.revtree.ledger.Agenda.Kind;
 import io.revtree.thread.SystemCalls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * edits of other processes arrive in the same way as the own ones. Not thread-safe.
  */
 final class DueQueue {
-
-    /** A target that has failed, or that a former holder may still be calling. Its time counts from the beginning of the tenure. */
-    private record Delayed(long readyNanos, String path) {}
 
     private final long tenure;
     private final long beganNanos = SystemCalls.nanoTime();
@@ -76,6 +70,8 @@ final class DueQueue {
             urgent.set(path, isUrgent ? entry : null);
             ordinary.set(path, isUrgent ? null : entry);
         });
+        urgent.releaseAdditions();
+        ordinary.releaseAdditions();
         known = agenda;
     }
 
@@ -87,42 +83,61 @@ final class DueQueue {
     final class Lane {
 
         private final Set<String> fresh = new LinkedHashSet<>();
-        private final NavigableSet<Delayed> delayed =
-                new TreeSet<>(Comparator.comparingLong(Delayed::readyNanos).thenComparing(Delayed::path));
-        private final Map<String, Delayed> delayedByPath = new HashMap<>();
+
+        /** The fresh targets that go first, because the first call of their move may have wiped their devices. */
+        private final Set<String> arrivals = new LinkedHashSet<>();
+
+        /** The targets that have failed, or that a former holder may still be calling, by the time of the tenure when they are ready. */
+        private final Ranking delayed = new Ranking();
+
+        /** The removals whose first call has not ended, by their commits. */
+        private final Ranking removals = new Ranking();
+
+        /** The additions that wait for the removals up to their commits, since any of these may be of the same device. */
+        private final Ranking additions = new Ranking();
 
         private void set(String path, Agenda.@Nullable Entry entry) {
-            Delayed old = delayedByPath.remove(path);
-            if (old != null) {
-                delayed.remove(old);
-            }
+            arrivals.remove(path);
+            delayed.remove(path);
+            removals.remove(path);
+            additions.remove(path);
             // A target whose call has begun loses its place, so that one which keeps changing does not starve the
             // others.
-            if (entry == null || entry.hasFailed() || entry.openLease() != 0) {
+            if (entry == null || entry.hasFailed() || entry.openLease() != 0 || entry.kind() == Kind.ARRIVAL) {
                 fresh.remove(path);
             }
             if (entry == null) {
                 return;
             }
+            if (entry.kind() == Kind.REMOVAL && !entry.hasFailed()) {
+                removals.add(path, entry.since());
+            }
             Instant nextTry = entry.nextTry();
             // An open call of this tenure is running, or was never started because the answer of the store was lost.
             if (entry.openLease() != 0 && entry.openLease() != tenure) {
-                delay(path, entry.openTimeout().toNanos());
+                delayed.add(path, entry.openTimeout().toNanos());
             } else if (!entry.hasFailed()) {
-                fresh.add(path);
+                addFresh(path, entry);
             } else if (nextTry == null) {
-                delay(
-                        path,
-                        -elapsed()); // a mended or retried target goes before those that only wait for their next try
+                // A mended or retried target goes before those that only wait for their next try.
+                delayed.add(path, -elapsed());
             } else {
-                delay(path, elapsed() + backoffLeft(nextTry));
+                delayed.add(path, elapsed() + backoffLeft(nextTry));
             }
         }
 
-        private void delay(String path, long readyNanos) {
-            Delayed next = new Delayed(readyNanos, path);
-            delayed.add(next);
-            delayedByPath.put(path, next);
+        private void addFresh(String path, Agenda.Entry entry) {
+            switch (entry.kind()) {
+                case ARRIVAL -> arrivals.add(path);
+                case ADDITION -> additions.add(path, entry.since());
+                case REMOVAL, UPDATE -> fresh.add(path);
+            }
+        }
+
+        private void releaseAdditions() {
+            while (additions.lowest() < removals.lowest()) {
+                fresh.add(additions.removeLowest());
+            }
         }
 
         /** The time may be that of another machine's clock. */
@@ -141,15 +156,18 @@ final class DueQueue {
 
         /** Returns the first targets that have not failed. */
         List<String> fresh(int limit, Predicate<String> isBusy) {
-            return fresh.stream().filter(isBusy.negate()).limit(limit).toList();
+            return Stream.concat(arrivals.stream(), fresh.stream())
+                    .filter(isBusy.negate())
+                    .limit(limit)
+                    .toList();
         }
 
         /** Returns the first targets whose delay is over. */
         List<String> retries(int limit, Predicate<String> isBusy) {
             long now = elapsed();
-            return delayed.stream()
-                    .takeWhile(each -> each.readyNanos <= now)
-                    .map(Delayed::path)
+            return delayed.ascending()
+                    .takeWhile(each -> each.rank() <= now)
+                    .map(Ranking.Ranked::path)
                     .filter(isBusy.negate())
                     .limit(limit)
                     .toList();
@@ -157,9 +175,9 @@ final class DueQueue {
 
         /** Returns the time until the next delay is over, which may be negative; {@link Long#MAX_VALUE} if there is none. */
         private long nanosToRetry(Predicate<String> isBusy) {
-            return delayed.stream()
-                    .filter(each -> !isBusy.test(each.path))
-                    .mapToLong(each -> each.readyNanos - elapsed())
+            return delayed.ascending()
+                    .filter(each -> !isBusy.test(each.path()))
+                    .mapToLong(each -> each.rank() - elapsed())
                     .findFirst()
                     .orElse(Long.MAX_VALUE);
         }

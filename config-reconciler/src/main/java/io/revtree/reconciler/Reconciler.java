@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * Reconciler push = Reconciler.builder(root, "push", "/switches/*", Switch.class).start(target -> {
+ *     if (target.movedTo() != null) return;
  *     if (target.isRemoved()) devices.wipe(target.path());
  *     else devices.push(target.wanted(), target.view().get("/profiles/office", Profile.class));
  * });

@@ -23,9 +23,28 @@ public interface Target<M extends Message> {
     /**
      * Returns whether the tree does not have the node any more.
      *
-     * @return true if the device is to be wiped
+     * @return true if the device is to be wiped, unless the node has {@link #movedTo moved}
      */
     boolean isRemoved();
+
+    /**
+     * Returns the new path of a node that is removed only because it has moved. Its device stays in use: the call for the new path
+     * begins after this one has ended.
+     *
+     * @return the path; null in any other call
+     */
+    default @Nullable String movedTo() {
+        return null;
+    }
+
+    /**
+     * Returns the old path of a node that has moved, until a call for its new path has succeeded.
+     *
+     * @return the path; null in any other call
+     */
+    default @Nullable String movedFrom() {
+        return null;
+    }
 
     /**
      * Returns the state that the device is to have.
@@ -43,6 +62,16 @@ public interface Target<M extends Message> {
      */
     @Nullable
     M applied();
+
+    /**
+     * Returns the last state that a call was given without success since {@link #applied}. The device may have a part of it, so a
+     * removal finds the address of a half-configured device here.
+     *
+     * @return the node with everything below it; null if there is no such state
+     */
+    default @Nullable M tried() {
+        return null;
+    }
 
     /**
      * Returns whether the device is known to have the {@link #applied} state.

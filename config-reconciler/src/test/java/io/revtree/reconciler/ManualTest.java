@@ -52,6 +52,9 @@ class ManualTest extends Campuses {
                 .concurrency(16)
                 .timeout(Duration.ofSeconds(30))
                 .start(target -> {
+                    if (target.movedTo() != null) {
+                        return; // only renamed: a call for the new path follows
+                    }
                     if (target.isRemoved()) {
                         devices.wipe(target.path());
                     } else {

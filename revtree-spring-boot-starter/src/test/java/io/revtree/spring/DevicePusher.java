@@ -35,6 +35,9 @@ class DevicePusher {
 
     @ConfigReconciler("/devices/*")
     void push(Target<Device> target) throws IOException {
+        if (target.movedTo() != null) {
+            return; // only renamed: a call for the new path follows
+        }
         if (target.isRemoved()) {
             devices.wipe(target.path());
         } else {

@@ -78,6 +78,32 @@ final class Nginx {
         }
     }
 
+    /** Leaves a running server to the next node that {@link #adopt adopts} its port. */
+    void release(int port) throws IOException {
+        if (master().isPresent()) {
+            rename(prefix, released(port));
+        }
+    }
+
+    /** Takes over the server that was released on a port, unless this node has one. */
+    void adopt(int port) throws IOException {
+        if (master().isEmpty() && Files.exists(released(port))) {
+            rename(released(port), prefix);
+        }
+    }
+
+    private Path released(int port) {
+        return prefix.resolveSibling("released-" + port);
+    }
+
+    /** The prefix is the working directory of nginx, so it can be renamed. The folder of a stopped server gives way. */
+    private static void rename(Path from, Path to) throws IOException {
+        if (Files.exists(to)) {
+            Files.move(to, to.resolveSibling("stopped-" + UUID.randomUUID()));
+        }
+        Files.move(from, to);
+    }
+
     private Optional<ProcessHandle> master() throws IOException {
         try {
             String pid = Files.readString(prefix.resolve("nginx.pid")).strip(); // nginx -t leaves an empty file
@@ -101,10 +127,11 @@ final class Nginx {
     /** Runs the program. Returns its error, or null if it succeeds. */
     private @Nullable String run(String... arguments) throws IOException, InterruptedException {
         Path program = program().orElseThrow(() -> new IOException("nginx is not installed"));
-        List<String> command = new ArrayList<>(List.of(program.toString(), "-p", prefix.toString(), "-e", "error.log"));
+        List<String> command = new ArrayList<>(List.of(program.toString(), "-p", ".", "-e", "error.log"));
         command.addAll(List.of(arguments));
         Path output = prefix.resolve("output.log");
         Process process = new ProcessBuilder(command)
+                .directory(prefix.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -171,6 +171,19 @@ class FleetReconcilerTest {
     }
 
     @Test
+    void serversThatSwapTheirNamesKeepRunning() throws Exception {
+        List<Long> before = List.of(pid("shop"), pid("blog"));
+
+        root.move("/servers/shop", "/servers/spare");
+        root.move("/servers/blog", "/servers/shop");
+        root.move("/servers/spare", "/servers/blog");
+        awaitArrival();
+
+        assertThat(List.of(pid("blog"), pid("shop"))).isEqualTo(before);
+        assertThat(get("blog")).endsWith("This is shop\n");
+    }
+
+    @Test
     void aReloadThatFailsIsNotASuccessAndIsTriedAgain() throws Exception {
         int before = port("shop");
         try (ServerSocket taken = freePort()) {

@@ -60,6 +60,16 @@ final class CallInput {
         input.addProperty("number", target.number());
         input.addProperty("commit", target.commit().toString());
         input.add("reads", reads(target));
+        if (target.movedTo() != null) {
+            input.addProperty("moved_to", target.movedTo());
+        }
+        if (target.movedFrom() != null) {
+            input.addProperty("moved_from", target.movedFrom());
+        }
+        Message tried = target.tried();
+        if (tried != null) {
+            input.add("tried", json(tried));
+        }
         return input + "\n";
     }
 

@@ -30,7 +30,8 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
             if (exit.code() != 0) {
                 throw exit.code() == PERMANENT ? new PermanentFailure(error(exit)) : new CommandFault(error(exit));
             }
-            log.accept(target.path() + (target.isRemoved() ? " is removed" : " is applied"));
+            String removed = target.movedTo() == null ? " is removed" : " has moved to " + target.movedTo();
+            log.accept(target.path() + (target.isRemoved() ? removed : " is applied"));
         };
     }
 

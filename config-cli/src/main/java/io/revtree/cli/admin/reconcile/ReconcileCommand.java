@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run a command for each changed node until it succeeds, to bring the tree to devices.",
             "The command is started without a shell, and gets one JSON object on stdin, with the members path, wanted,"
-                    + " applied, removed, certain, attempt, number, commit and reads. Exit code 0 is a success. After 65,"
+                    + " applied, removed, certain, attempt, number, commit and reads, and at times tried, moved_to and"
+                    + " moved_from. A removal with moved_to is a renaming, and should wipe nothing. Exit code 0 is a success. After 65,"
                     + " the node waits for a change or for revtree retry; after other codes, it is tried again. The end"
                     + " of the output of a failed command is shown by revtree status.",
             "Of several processes with the same name, one works and the others stand by. Each runs until Ctrl-C. It"

@@ -1,0 +1,276 @@
+package io.revtree.reconciler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
+import io.revtree.Schema;
+import io.revtree.campus.Campus;
+import io.revtree.campus.Switch;
+import io.revtree.status.TargetStatus.State;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The calls for moved targets. The VLAN of a switch stands for its address: m has 1, and n has 2. */
+class MovedTargetsTest extends Campuses {
+
+    /** The calls in the order of their ends, such as "-m>a" for a removal and "a<m" for an addition. */
+    private final List<String> ended = new CopyOnWriteArrayList<>();
+
+    private final Map<Integer, String> devices = new ConcurrentHashMap<>();
+    private final ConfigRoot root = create(0);
+    private volatile Driver<Switch> before = target -> {};
+    private Reconciler running = run(root);
+
+    @BeforeEach
+    void applyTwoSwitches() {
+        setVlan(root, "m", 1);
+        setVlan(root, "n", 2);
+        settled();
+    }
+
+    private Reconciler run(ConfigRoot tree) {
+        return start(push(tree).backoff(Duration.ofDays(1), Duration.ofDays(1)), target -> {
+            before.apply(target);
+            if (target.isRemoved()) {
+                devices.remove(Objects.requireNonNull(target.tried() == null ? target.applied() : target.tried())
+                        .getVlan());
+            } else {
+                devices.put(target.wanted().getVlan(), name(target));
+            }
+            String call = (target.isRemoved() ? "-" : "")
+                    + target.path()
+                    + (target.movedTo() == null ? "" : ">" + target.movedTo())
+                    + (target.movedFrom() == null ? "" : "<" + target.movedFrom());
+            ended.add(call.replace(path(""), ""));
+        });
+    }
+
+    /** Returns the calls since the last look, after checking the devices, which the driver wipes on every removal. */
+    private List<String> settled() {
+        arrived(root);
+        Map<Integer, String> wanted = new ConcurrentHashMap<>();
+        root.refresh()
+                .find(SWITCHES)
+                .map(node -> (Switch) node.message())
+                .forEach(each -> wanted.put(each.getVlan(), each.getName()));
+        assertThat(devices).isEqualTo(wanted);
+        List<String> calls = List.copyOf(ended);
+        ended.clear();
+        return calls;
+    }
+
+    /** Commits one step: "m>a" moves, "-m" removes, "+m" adds with the address 3, and "~m" edits. */
+    private static void commit(ConfigBranch branch, String step) {
+        String last = step.substring(step.length() - 1);
+        switch (step.charAt(0)) {
+            case '-' -> branch.remove(path(last));
+            case '+' -> branch.put(path(last), device(last, 3));
+            case '~' -> branch.setField(path(last), "profile", "lab");
+            default -> branch.move(path(step.substring(0, 1)), path(last));
+        }
+    }
+
+    private void onRemoval(Driver<Switch> driver) {
+        before = target -> {
+            if (target.isRemoved()) {
+                driver.apply(target);
+            }
+        };
+    }
+
+    /** Passes a call for another target through the reconciler, which has had the chance to begin all due calls by then. */
+    private void letOthersPass() {
+        commit(root, "~n");
+        awaitState(root, "n", State.APPLIED);
+    }
+
+    @Test
+    void theRemovalEndsBeforeTheAdditionBeginsAlsoAcrossATakeover() {
+        onRemoval(target -> new CountDownLatch(1).await());
+        commit(root, "m>a");
+        awaitState(root, "m", State.RUNNING);
+        letOthersPass();
+        assertThat(status(root, "a").state()).isEqualTo(State.DUE);
+
+        running.stop(Duration.ZERO);
+        onRemoval(target -> {});
+        run(root);
+
+        assertThat(settled()).containsExactly("n", "-m>a", "a<m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "m>a ~a,          -m>a a<m",
+        "~m m>a a>b,      -m>b b<m",
+        "m>a a>m ~n,      n",
+        "m>a -a,          -m",
+        "m>a +m,          -m>a a<m m",
+        "n>a m>n ~n,      -n>a -m>n a<n n<m",
+        "m>a n>m a>n,     -m>n -n>m m<n n<m",
+        "-n m>n,          -n -m>n n<m",
+        "+a a>b,          b",
+        "-m +a,           -m a"
+    })
+    void movesAddUpHoweverTheyArrive(String steps, String calls) {
+        String start = root.head().commit().id().toString();
+        for (String way : List.of("paused", "stopped", "merged")) {
+            ConfigBranch branch = way.equals("merged") ? root.branch("work", "main") : root;
+            running.close();
+            for (String step : steps.split(" ", -1)) {
+                commit(branch, step);
+                if (way.equals("paused")) {
+                    root.reconcilers().retryAll("push"); // moves the cursor, as a paused instance does
+                }
+            }
+            if (branch != root) {
+                root.setField("/", "note", "no fast-forward");
+                root.merge("work");
+            }
+            running = run(root);
+            assertThat(settled()).as(way).containsExactlyInAnyOrder(calls.split(" "));
+
+            root.remove("/sites/a");
+            settled();
+            root.restore("/", start);
+            settled();
+        }
+    }
+
+    @Test
+    void aRevertOfAMergeMovesBackAlsoWithEdits() {
+        ConfigBranch work = root.branch("work", "main");
+        commit(work, "m>a");
+        commit(work, "~a");
+        root.setField("/", "note", "no fast-forward");
+        root.merge("work");
+        assertThat(settled()).containsExactly("-m>a", "a<m");
+
+        root.revert("main");
+        assertThat(settled()).containsExactly("-a>m", "m<a");
+
+        root.revert("main");
+        assertThat(settled()).containsExactly("-m>a", "a<m");
+    }
+
+    @Test
+    void targetsMoveWithTheirAncestor() {
+        root.move("/sites/a", "/sites/0");
+
+        assertThat(settled()).hasSize(4).containsSubsequence("-m>/sites/0/switches/m", "/sites/0/switches/m<m");
+    }
+
+    @Test
+    void aTargetMovesAlthoughItsSecretIsSealedAnew(@TempDir Path folder) {
+        running.close();
+        root.setField(path("m"), "password", "hunter2");
+        Keyring keys = Keyring.generate(folder.resolve("key"));
+        Schema schema = Schema.builder(Campus.getDefaultInstance())
+                .secret("campus.Switch.password")
+                .sealWith(keys.publicKey())
+                .build();
+        ConfigRoot holder =
+                closing(ConfigRoot.builder(store, schema).keyring(keys).load());
+        holder.upgradeSchema("secrets");
+        run(holder);
+        settled();
+
+        commit(holder, "m>a");
+
+        assertThat(settled()).containsExactly("-m>a", "a<m");
+    }
+
+    @Test
+    void theAdditionWaitsWhileTheRemovalIsRetried() {
+        onRemoval(target -> {
+            throw new IOException("unreachable");
+        });
+        commit(root, "m>a");
+        awaitState(root, "m", State.RETRYING);
+        letOthersPass();
+
+        onRemoval(target -> {});
+        root.reconcilers().retryAll("push");
+
+        assertThat(settled()).containsExactly("n", "-m>a", "a<m");
+    }
+
+    @Test
+    void theAdditionFollowsARefusedRemovalAndAlsoItsRetry() {
+        onRemoval(target -> {
+            throw new PermanentFailure("never");
+        });
+        commit(root, "m>a");
+        awaitState(root, "a", State.APPLIED);
+
+        onRemoval(target -> {});
+        root.reconcilers().retryAll("push");
+
+        assertThat(settled()).containsExactly("a<m", "-m>a", "a<m");
+    }
+
+    @Test
+    void aNodeThatIsRemovedBetweenItsTwoCallsGetsARealRemoval() {
+        onRemoval(target -> root.reconcilers().pause("push", "anna"));
+        commit(root, "m>a");
+        await(() -> root.reconcilers().target("push", path("m")) == null);
+        onRemoval(target -> {});
+
+        commit(root, "-a");
+        root.reconcilers().resume("push");
+
+        assertThat(settled()).containsExactly("-m>a", "-a");
+    }
+
+    @Test
+    void aMoveWithAnEditInOneCommitEndsWithTheAddition() {
+        CountDownLatch release = new CountDownLatch(1);
+        onRemoval(target -> {
+            release.await();
+            throw new IOException("unreachable");
+        });
+        root.transactVoid(edits -> {
+            edits.move(path("m"), path("a"));
+            edits.setField(path("a"), "profile", "lab");
+        });
+        letOthersPass();
+        assertThat(status(root, "a").state()).isEqualTo(State.DUE);
+        release.countDown();
+        awaitState(root, "a", State.APPLIED);
+
+        onRemoval(target -> {});
+        root.reconcilers().retryAll("push");
+
+        assertThat(settled()).containsExactly("n", "a", "-m", "a");
+    }
+
+    @Test
+    void theRemovalOfAHalfConfiguredDeviceHasTheStateThatWasTried() {
+        before = target -> {
+            if (!target.isRemoved()) {
+                devices.put(target.wanted().getVlan(), "half");
+                throw new PermanentFailure("refused");
+            }
+        };
+        commit(root, "+a");
+        awaitState(root, "a", State.FAILED);
+
+        commit(root, "-a");
+
+        assertThat(settled()).containsExactly("-a");
+    }
+}
