@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.memory.PagedList;
 import java.util.List;
 
 /**
@@ -13,7 +14,7 @@ public record Committed(Commit commit, List<ConfigChange> changes) implements Co
 
     /** Copies the list of changes. */
     public Committed {
-        changes = List.copyOf(changes);
+        changes = PagedList.copyOf(changes);
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.revtree;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.revtree.json.JsonCodec;
+import io.revtree.memory.WorkMemory;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.NodeType;
 import io.revtree.tree.Node;
@@ -13,6 +14,7 @@ import io.revtree.tree.TreeDiff;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +28,9 @@ final class JsonPatch {
     private final Tree from;
     private final Tree to;
     private final JsonCodec json;
-    private final List<JsonObject> removals = new ArrayList<>();
-    private final List<JsonObject> others = new ArrayList<>();
+    private final List<String> removals = new ArrayList<>();
+    private final List<String> others = new ArrayList<>();
+    private final WorkMemory.Tally memory = new WorkMemory.Tally();
 
     /** Path of the last subtree added, removed or replaced as a whole; that operation covers all changes below it. */
     private @Nullable ConfigPath whole;
@@ -97,7 +100,7 @@ final class JsonPatch {
         if (container != null && (added ? from : to).count(container) == 0) {
             container(container);
         } else if (added) {
-            others.add(operation("add", pointer(to, path), json.element(to.read(path, -1))));
+            others.add(operation("add", pointer(to, path), json.line(to.read(path, -1))));
         } else {
             removals.add(operation("remove", pointer(from, path), null));
         }
@@ -110,8 +113,8 @@ final class JsonPatch {
             removals.add(operation("remove", pointer(from, path), null));
             return;
         }
-        JsonArray children = new JsonArray();
-        to.list(path, -1).forEach(child -> children.add(json.element(child)));
+        StringJoiner children = new StringJoiner(",", "[", "]");
+        to.list(path, -1).forEach(child -> children.add(counted(json.line(child))));
         others.add(operation(from.count(path) == 0 ? "add" : "replace", pointer(to, path), children));
     }
 
@@ -165,20 +168,22 @@ final class JsonPatch {
         return name.replace("~", "~0").replace("/", "~1");
     }
 
-    private static JsonObject operation(String op, String pointer, @Nullable JsonElement value) {
-        JsonObject operation = new JsonObject();
-        operation.addProperty("op", op);
-        operation.addProperty("path", pointer);
-        if (value != null) {
-            operation.add("value", value);
-        }
-        return operation;
+    /** @param value prints as JSON; null for none */
+    private String operation(String op, String pointer, @Nullable Object value) {
+        return counted("{\"op\":\"" + op + "\",\"path\":" + new JsonPrimitive(pointer)
+                + (value == null ? "" : ",\"value\":" + value) + "}");
+    }
+
+    /** Announces a text with its copies in the whole patch and in an answer. */
+    private String counted(String text) {
+        memory.add(4L * text.length());
+        return text;
     }
 
     @Override
     public String toString() {
-        JsonArray patch = new JsonArray();
-        List<JsonObject> backwards = new ArrayList<>(removals);
+        StringJoiner patch = new StringJoiner(",", "[", "]");
+        List<String> backwards = new ArrayList<>(removals);
         Collections.reverse(backwards);
         backwards.forEach(patch::add);
         others.forEach(patch::add);

@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.memory.PagedList;
 import java.util.List;
 
 /**
@@ -14,7 +15,7 @@ public record Skipped(Commit from, Commit to, List<ConfigChange> changes) implem
 
     /** Copies the list of changes. */
     public Skipped {
-        changes = List.copyOf(changes);
+        changes = PagedList.copyOf(changes);
     }
 
     @Override

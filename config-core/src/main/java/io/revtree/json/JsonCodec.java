@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +138,20 @@ public final class JsonCodec {
      */
     public String whole(Message message) {
         return text(message, true, true);
+    }
+
+    /**
+     * Writes a message as {@link #pretty} or {@link #line} does, without keeping its text.
+     *
+     * @param message the message
+     * @param pretty whether it gets several lines
+     * @param out receives the text
+     * @throws IOException if the writer fails, which can also be an {@link java.io.UncheckedIOException}
+     */
+    public void print(Message message, boolean pretty, Writer out) throws IOException {
+        TextOutput text = new TextOutput(pretty, new TextParts(out));
+        write(message, false, text);
+        out.write(text.toString());
     }
 
     private String text(Message message, boolean pretty, boolean whole) {

@@ -2,6 +2,7 @@ package io.revtree.json;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writer for JSON text, on one line or laid out for people as protobuf does it. Escapes only what JSON requires, so that URLs stay
@@ -13,6 +14,7 @@ final class TextOutput implements JsonSink {
 
     private final StringBuilder text = new StringBuilder();
     private final boolean pretty;
+    private final @Nullable TextParts parts;
     private int depth;
 
     /** True while the innermost object or array is empty. */
@@ -22,7 +24,13 @@ final class TextOutput implements JsonSink {
     private boolean named;
 
     TextOutput(boolean pretty) {
+        this(pretty, null);
+    }
+
+    /** @param parts takes the text while it grows, so that {@link #toString} has only its end; null to keep all */
+    TextOutput(boolean pretty, @Nullable TextParts parts) {
         this.pretty = pretty;
+        this.parts = parts;
     }
 
     @Override
@@ -65,6 +73,9 @@ final class TextOutput implements JsonSink {
     }
 
     private void beginValue() {
+        if (parts != null) {
+            parts.takeIfLong(text);
+        }
         if (!named && !first) {
             text.append(pretty ? ", " : ",");
         }

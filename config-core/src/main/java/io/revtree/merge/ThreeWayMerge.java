@@ -8,6 +8,7 @@ import io.revtree.MergeConflictException;
 import io.revtree.MergePolicy;
 import io.revtree.collection.EditOwner;
 import io.revtree.diff3.ListMerge;
+import io.revtree.memory.WorkMemory;
 import io.revtree.prolly.Difference;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,10 @@ public final class ThreeWayMerge {
 
     private static final Pattern POSITION = Pattern.compile("\\[(\\d+)]");
 
+    // The heap for the edit of one child and for one conflict, without their nodes.
+    private static final int EDIT_BYTES = 200;
+    private static final int CONFLICT_BYTES = 1_000;
+
     private final MergeSettings settings;
 
     /** Null unless merges are deep. */
@@ -66,6 +72,10 @@ public final class ThreeWayMerge {
 
     private final Function<Conflict, MergeChoice> decide;
     private final List<Conflict> conflicts = new ArrayList<>();
+    private final WorkMemory.Tally memory = new WorkMemory.Tally();
+
+    /** The path of the last conflict, whose nodes further conflicts there share. */
+    private String lastConflict = "";
 
     private ThreeWayMerge(MergeSettings settings, Function<Conflict, MergeChoice> decide) {
         this.settings = settings;
@@ -139,11 +149,14 @@ public final class ThreeWayMerge {
 
     /** Lets the caller decide the conflict of a whole node. */
     private MergeChoice choice(ConfigPath path, @Nullable Node base, @Nullable Node ours, @Nullable Node theirs) {
+
         return choice(new Conflict(path.toString(), "", message(base), message(ours), message(theirs)));
     }
 
     /** Lets the caller decide a conflict, and keeps it if it is left. */
     MergeChoice choice(Conflict conflict) {
+        memory.add(CONFLICT_BYTES + (conflict.path().equals(lastConflict) ? 0 : nodeBytes(conflict)));
+        lastConflict = conflict.path();
         MergeChoice choice = Objects.requireNonNull(
                 decide.apply(conflict),
                 () -> "the function that decides conflicts returned null for " + conflict.path());
@@ -151,6 +164,12 @@ public final class ThreeWayMerge {
             conflicts.add(conflict);
         }
         return choice;
+    }
+
+    private static long nodeBytes(Conflict conflict) {
+        return Stream.of(conflict.base(), conflict.ours(), conflict.theirs())
+                .mapToLong(node -> node == null ? 0 : WorkMemory.ofMessage(node.getSerializedSize()))
+                .sum();
     }
 
     /** Merges a node that may be absent on any side. */
@@ -345,6 +364,9 @@ public final class ThreeWayMerge {
      */
     private Container children(
             ConfigPath at, ChildField field, List<Container> bases, Container ours, Container theirs) {
+        if (bases.stream().allMatch(ours::isSealedAs)) {
+            return theirs.isSealedAs(ours) ? ours : theirs;
+        }
         Changes mine = new Changes(bases.get(0), ours);
         List<Changes> others = each(bases, base -> new Changes(base, theirs));
         Container merged = ours;
@@ -383,11 +405,12 @@ public final class ThreeWayMerge {
         return merged;
     }
 
-    private static Container replaced(
+    private Container replaced(
             Container container, Key key, @Nullable Node before, @Nullable Node after, EditOwner owner) {
         if (before == after) {
             return container;
         }
+        memory.add(EDIT_BYTES + (after == null ? 0 : after.heapBytes()));
         if (after == null) {
             return container.remove(key, owner);
         }

@@ -1,5 +1,6 @@
 package io.revtree.object;
 
+import io.revtree.memory.WorkMemory;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreLimits;
@@ -21,6 +22,7 @@ public final class ObjectBatch {
     private final boolean compress;
     private final Map<BlobId, byte[]> blobs = new HashMap<>();
     private final List<Runnable> callbacks = new ArrayList<>();
+    private final WorkMemory.Tally memory = new WorkMemory.Tally();
     private long bytes;
 
     /** Creates a batch that does not compress its objects. */
@@ -38,6 +40,7 @@ public final class ObjectBatch {
         if (blobs.putIfAbsent(id, plain) != null) {
             return false;
         }
+        memory.add(300 + 3L * plain.length); // with its decoded form, and its copy on the way to the store
         int length = plain.length;
         if (compress) {
             byte[] stored = Compression.compressed(plain);

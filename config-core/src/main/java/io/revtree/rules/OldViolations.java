@@ -3,6 +3,7 @@ package io.revtree.rules;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.collection.SipHash;
+import io.revtree.memory.WorkMemory;
 import io.revtree.tree.Tree;
 import io.revtree.value.ValueTypes;
 import io.revtree.walk.MarkedFields;
@@ -21,12 +22,15 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class OldViolations {
 
+    private static final long ENTRY_BYTES = 80;
+
     private final Map<Long, Integer> unused = new HashMap<>();
     private final long seed = ThreadLocalRandom.current().nextLong();
 
     /** @param node the identity of its node */
     void add(Finding old, ValueTypes types, String node) {
         unused.merge(identity(old, types, node), 1, Integer::sum);
+        WorkMemory.need(unused.size() * ENTRY_BYTES);
     }
 
     /** Returns whether the state before had a violation, and uses that one up. */

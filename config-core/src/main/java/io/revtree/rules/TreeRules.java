@@ -2,6 +2,7 @@ package io.revtree.rules;
 
 import io.revtree.InvalidSchemaException;
 import io.revtree.Violation;
+import io.revtree.memory.WorkMemory;
 import io.revtree.schema.TreeSchema;
 import io.revtree.spi.NodeRules;
 import io.revtree.tree.Tree;
@@ -12,6 +13,7 @@ import io.revtree.walk.NodePlace;
 import io.revtree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -128,17 +130,15 @@ public final class TreeRules {
     /** Reports the violations that a change adds. The cost follows the change. */
     public void checkChange(Tree before, TreeState after, Report out) {
         // 1. Find the changed nodes, and bring the indexes that are in use up to the new state.
-        List<NodePair> changes = new ArrayList<>();
-        compiled().walk().between(before, after.tree(), changes::add);
+        Consumer<Consumer<NodePair>> changes = changes(before, after.tree());
         references.index().follow(before, after, changes);
         unique.index().follow(before, after, changes);
         // 2. The same checks, run backwards, find the old violations. A valid change never needs them.
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
             TreeState earlier = new TreeState(before, after.line() + ValueIndex.EARLIER);
-            for (NodePair pair : changes) {
-                find(pair.reversed(), earlier, found -> all.add(found, types, identity(found, after.tree())));
-            }
+            changes.accept(pair ->
+                    find(pair.reversed(), earlier, found -> all.add(found, types, identity(found, after.tree()))));
             return all;
         });
         // 3. Check each changed node, and the unchanged ones that refer to a removed one.
@@ -147,10 +147,23 @@ public final class TreeRules {
                 report(found, out);
             }
         };
-        for (NodePair pair : changes) {
+        changes.accept(pair -> {
             find(pair, after, unlessOld);
             references.checkRemoval(pair, before, after, unlessOld);
-        }
+        });
+    }
+
+    /** Returns a repeatable pass over the changed nodes. A few are kept; many are found again for each pass. */
+    private Consumer<Consumer<NodePair>> changes(Tree before, Tree after) {
+        Consumer<Consumer<NodePair>> walk = pairs -> compiled().walk().between(before, after, pairs);
+        List<NodePair> kept = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
+        walk.accept(pair -> {
+            if (bytes.addAndGet(pair.heapBytes()) <= WorkMemory.FREE_BYTES) {
+                kept.add(pair);
+            }
+        });
+        return bytes.get() <= WorkMemory.FREE_BYTES ? kept::forEach : walk;
     }
 
     private String identity(Finding found, Tree other) {

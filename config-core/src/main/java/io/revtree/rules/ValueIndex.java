@@ -4,6 +4,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.collection.EditOwner;
 import io.revtree.collection.PersistentSortedMap;
 import io.revtree.collection.SipHash;
+import io.revtree.memory.WorkMemory;
 import io.revtree.schema.NodeType;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
@@ -15,7 +16,6 @@ import io.revtree.walk.NodeWalk;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -35,6 +35,9 @@ final class ValueIndex {
     static final String EARLIER = "~";
 
     private static final int STATES_MAX = 12;
+
+    /** The heap for an entry with its place. */
+    private static final int ENTRY_BYTES = 140;
 
     /** The term under which a value is found, such as the path of its target. */
     @FunctionalInterface
@@ -97,11 +100,11 @@ final class ValueIndex {
     }
 
     /** Keeps an index that is in use up with a change, so that no later commit pays for this one. */
-    void follow(Tree before, TreeState after, List<NodePair> changes) {
+    void follow(Tree before, TreeState after, Consumer<Consumer<NodePair>> changes) {
         if (newest != null) {
             State known = of(new TreeState(before, after.line()));
             kept(after.line() + EARLIER, known); // the next commit starts here if this one does not land
-            kept(after.line(), known.changed(after.tree(), changes::forEach));
+            kept(after.line(), known.changed(after.tree(), changes));
         }
     }
 
@@ -184,6 +187,7 @@ final class ValueIndex {
     private final class Editor implements Consumer<NodePair> {
 
         private final EditOwner owner = new EditOwner();
+        private final WorkMemory.Tally memory = new WorkMemory.Tally();
         private PersistentSortedMap<Entry, Boolean> entries;
         private boolean mayHaveTwins;
 
@@ -201,6 +205,7 @@ final class ValueIndex {
         }
 
         private void add(Entry entry) {
+            memory.add(ENTRY_BYTES);
             if (!mayHaveTwins) {
                 var from = entries.ascendingFrom(new Entry(entry.hash, first));
                 mayHaveTwins = from.hasNext() && from.next().getKey().hash == entry.hash;

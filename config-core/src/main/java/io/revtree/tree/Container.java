@@ -58,7 +58,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /** Returns whether both containers are sealed, and have the same children. */
-    final boolean isSealedAs(Container other) {
+    public final boolean isSealedAs(Container other) {
         return edits.isEmpty() && other.edits.isEmpty() && settled.isSameAs(other.settled);
     }
 

@@ -1,6 +1,7 @@
 package io.revtree.tree;
 
 import io.revtree.collection.EditOwner;
+import io.revtree.memory.WorkMemory;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.StoredObject;
 import io.revtree.prolly.MapEntry;
@@ -62,12 +63,15 @@ final class ContentId {
         }
         Container shallow = container instanceof VisibleChildren ? container.seal() : container;
         EditOwner owner = new EditOwner();
+        WorkMemory.Tally memory = new WorkMemory.Tally();
         Iterator<MapEntry<Node>> entries = shallow.entries(null);
         while (entries.hasNext()) {
             MapEntry<Node> entry = entries.next();
             Node child = cut(entry.value(), depth);
             if (child != entry.value()) {
-                shallow = shallow.replace(entry.key(), child, owner);
+                Node sealed = child.seal();
+                memory.add(2 * sealed.heapBytes());
+                shallow = shallow.replace(entry.key(), sealed, owner);
             }
         }
         return shallow;

@@ -4,12 +4,16 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
+import io.revtree.memory.WorkMemory;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a node with everything below it, which is kept outside of the tree that had it at a path. Immutable. */
 public final class DetachedNode {
+
+    /** The heap for each encoded byte of small nodes, which are parsed and then split. */
+    private static final long HEAP_PER_BYTE = 20;
 
     private final Tree tree;
     private final ConfigPath path;
@@ -24,6 +28,7 @@ public final class DetachedNode {
     public DetachedNode(Tree tree, ConfigPath path, @Nullable ByteString content) {
         this.tree = tree;
         this.path = path;
+        WorkMemory.need(content == null ? 0 : HEAP_PER_BYTE * content.size());
         var type = ResolvedPath.of(tree.context().rootType(), path).toNode().type();
         this.node = content == null
                 ? null
@@ -42,7 +47,11 @@ public final class DetachedNode {
     /** Returns the changes from the copy to the tree's own node at the path. */
     public List<ConfigChange> changes() {
         List<ConfigChange> changes = new ArrayList<>();
-        DiffScope all = DiffScope.all(change -> changes.add(change.toConfigChange()));
+        WorkMemory.Tally memory = new WorkMemory.Tally();
+        DiffScope all = DiffScope.all(change -> {
+            memory.add(change.messageBytes());
+            changes.add(change.toConfigChange());
+        });
         TreeDiff.nodes(path, all, node == null ? null : node.seal(), tree.find(path));
         return changes;
     }

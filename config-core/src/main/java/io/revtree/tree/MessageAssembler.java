@@ -5,6 +5,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
 import io.revtree.CorruptObjectException;
 import io.revtree.LimitExceededException;
+import io.revtree.memory.WorkMemory;
 import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class MessageAssembler {
 
     private final ConfigPath path;
     private final List<Step> way = new ArrayList<>();
+    private final WorkMemory.Tally memory = new WorkMemory.Tally();
     private long bytes;
 
     /** The current child if {@code path} names a container; otherwise null. */
@@ -78,6 +80,7 @@ final class MessageAssembler {
         if (way.size() > ConfigPath.SEGMENTS_MAX) {
             throw new CorruptObjectException("nodes stand within nodes, deeper than any path leads");
         }
+        memory.add(Node.messageBytes(node));
         Message own = node.message();
         bytes += node.ownBytes();
         if (readHooks != null) {

@@ -1,6 +1,7 @@
 package io.revtree.tree;
 
 import com.google.protobuf.Message;
+import io.revtree.memory.WorkMemory;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.StoredObject;
@@ -346,7 +347,12 @@ public final class Node implements LeafValue<Node> {
     }
 
     /** Estimates the heap that the node takes, with everything that only it keeps alive. */
-    long heapBytes() {
+    public long heapBytes() {
         return 160 + 4L * (ownTo - ownFrom) + bytes.length + 300L * children.length;
+    }
+
+    /** Estimates the heap that a node takes with its message; 0 for null. */
+    public static long messageBytes(@Nullable Node node) {
+        return node == null ? 0 : WorkMemory.ofMessage(node.ownBytes());
     }
 }

@@ -36,6 +36,38 @@ public record NodeChange(
         return new ConfigChange(path.toString(), kind, message(before, -1), message(after, -1), fields());
     }
 
+    /** Estimates the heap that {@link #toConfigChange} takes. */
+    public long messageBytes() {
+        return Node.messageBytes(before) + Node.messageBytes(after) + listBytes(before) + listBytes(after);
+    }
+
+    private long listBytes(@Nullable Node owner) {
+        return owner == null || list == null ? 0 : deepBytes(owner.child(list.number()), 0);
+    }
+
+    private static long deepBytes(@Nullable Child child, int depth) {
+        if (child instanceof Child.Single single) {
+            return deepBytes(single.node(), depth);
+        }
+        long bytes = 0;
+        if (child instanceof Child.Many many) {
+            for (var entries = many.container().entries(null); entries.hasNext(); ) {
+                bytes += deepBytes(entries.next().value(), depth);
+            }
+        }
+        return bytes;
+    }
+
+    private static long deepBytes(Node node, int depth) {
+        long bytes = Node.messageBytes(node);
+        if (depth <= ConfigPath.SEGMENTS_MAX) { // deeper nodes are damage, which their reader reports
+            for (Child child : node.childArray()) {
+                bytes += deepBytes(child, depth + 1);
+            }
+        }
+        return bytes;
+    }
+
     private @Nullable Message message(@Nullable Node node, int depth) {
         if (node == null) {
             return null;

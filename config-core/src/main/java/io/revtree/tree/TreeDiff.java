@@ -4,18 +4,23 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
+import io.revtree.memory.PagedList;
 import io.revtree.prolly.Difference;
-import io.revtree.prolly.MapEntry;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * scope, so the cost follows the wanted changes.
  */
 public final class TreeDiff {
+
+    /** The open levels, the deepest first. Unlike a recursion, they let a comparison pause after any change. */
+    private final Deque<Level<?>> levels = new ArrayDeque<>();
 
     private TreeDiff() {}
 
@@ -36,9 +44,40 @@ public final class TreeDiff {
 
     /** Returns every change from one tree to the other, with the own fields of the nodes. */
     public static List<ConfigChange> changes(Tree from, Tree to) {
-        List<ConfigChange> changes = new ArrayList<>();
-        between(from, to, change -> changes.add(change.toConfigChange()));
-        return changes;
+        return changes(from, to, DiffScope::all, Integer.MAX_VALUE);
+    }
+
+    /** Returns the first changes of a place and everything below it. */
+    public static List<ConfigChange> changesWithin(Tree from, Tree to, ConfigPath place, int max) {
+        return changes(from, to, out -> DiffScope.within(place.segments(), out), max < 0 ? Integer.MAX_VALUE : max);
+    }
+
+    /**
+     * Returns the first changes in a scope, as {@link PagedList#of} holds them.
+     *
+     * @param scope returns the scope of the root for a receiver of changes
+     */
+    public static List<ConfigChange> changes(
+            Tree from, Tree to, Function<Consumer<NodeChange>, DiffScope> scope, int max) {
+        return PagedList.of(() -> {
+            Queue<NodeChange> found = new ArrayDeque<>();
+            TreeDiff diff = new TreeDiff();
+            diff.enter(ConfigPath.ROOT, scope.apply(found::add), from.root(), to.root());
+            return Stream.iterate(found, diff::fills, same -> same)
+                    .map(Queue::remove)
+                    .limit(max)
+                    .map(change -> new PagedList.Element<>(
+                            DamageLocation.at(change.path(), change::messageBytes),
+                            () -> DamageLocation.at(change.path(), change::toConfigChange)));
+        });
+    }
+
+    /** Compares until the scope has put a change into a queue. Returns false if there is none left. */
+    private boolean fills(Queue<NodeChange> found) {
+        while (found.isEmpty() && !levels.isEmpty()) {
+            step();
+        }
+        return !found.isEmpty();
     }
 
     /** Passes every change from one tree to the other to {@code changes}. */
@@ -52,79 +91,95 @@ public final class TreeDiff {
     }
 
     static void nodes(ConfigPath path, DiffScope scope, @Nullable Node from, @Nullable Node to) {
-        try {
-            differing(path, scope, from, to);
-        } catch (CorruptObjectException e) {
-            throw DamageLocation.at(path, e);
+        TreeDiff diff = new TreeDiff();
+        diff.enter(path, scope, from, to);
+        while (!diff.levels.isEmpty()) {
+            diff.step();
         }
     }
 
-    private static void differing(ConfigPath path, DiffScope scope, @Nullable Node from, @Nullable Node to) {
+    /** Compares the own fields of a node, and leaves its children to the next steps. */
+    private void enter(ConfigPath path, DiffScope scope, @Nullable Node from, @Nullable Node to) {
         if (from == to || (from != null && to != null && from.isSameAs(to))) {
             return;
         }
-        if (from == null || to == null) {
-            scope.accept(new NodeChange(path, from == null ? ChangeKind.ADD : ChangeKind.REMOVE, from, to, null));
-        } else if (!from.ownEquals(to)) {
-            scope.accept(new NodeChange(path, ChangeKind.UPDATE, from, to, null));
+        try {
+            if (from == null || to == null) {
+                scope.accept(new NodeChange(path, from == null ? ChangeKind.ADD : ChangeKind.REMOVE, from, to, null));
+            } else if (!from.ownEquals(to)) {
+                scope.accept(new NodeChange(path, ChangeKind.UPDATE, from, to, null));
+            }
+        } catch (CorruptObjectException e) {
+            throw DamageLocation.at(path, e);
         }
-        for (ChildField field : fields(from, to)) {
-            Child before = from == null ? null : from.child(field.number());
-            Child after = to == null ? null : to.child(field.number());
-            DiffScope below = before == after ? null : scope.below(field);
-            if (below == null) {
-                continue;
+        push(path, fields(from, to).iterator(), field -> field(path, scope, field, from, to));
+    }
+
+    /** The fields of a node, or the children in one of them, that are left to compare. */
+    private record Level<T>(ConfigPath node, Iterator<T> parts, Consumer<T> compare) {
+
+        boolean comparesNext() {
+            boolean hasNext = parts.hasNext();
+            if (hasNext) {
+                compare.accept(parts.next());
             }
-            ConfigPath at = path.field(field.name());
-            switch (field.form()) {
-                case SINGLE -> nodes(at, below, single(before), single(after));
-                case KEYED -> children(at, below, field, container(before), container(after));
-                case LISTED -> list(at, below, field, from, to);
-            }
+            return hasNext;
         }
     }
 
-    private static void children(
-            ConfigPath at, DiffScope scope, ChildField field, @Nullable Container from, @Nullable Container to) {
+    private <T> void push(ConfigPath node, Iterator<T> parts, Consumer<T> compare) {
+        levels.push(new Level<>(node, parts, compare));
+    }
+
+    private void step() {
+        Level<?> level = levels.element();
+        try {
+            if (!level.comparesNext()) {
+                levels.pop();
+            }
+        } catch (CorruptObjectException e) {
+            throw DamageLocation.at(level.node, e);
+        }
+    }
+
+    private void field(ConfigPath path, DiffScope scope, ChildField field, @Nullable Node from, @Nullable Node to) {
+        Child before = from == null ? null : from.child(field.number());
+        Child after = to == null ? null : to.child(field.number());
+        DiffScope below = before == after ? null : scope.below(field);
+        if (below == null) {
+            return;
+        }
+        ConfigPath at = path.field(field.name());
+        switch (field.form()) {
+            case SINGLE -> enter(at, below, single(before), single(after));
+            case KEYED ->
+                push(
+                        path,
+                        children(below, field, container(before), container(after)),
+                        child -> child(at, below, field, child));
+            case LISTED -> list(at, below, field, from, to);
+        }
+    }
+
+    private static Iterator<Difference<Node>> children(
+            DiffScope scope, ChildField field, @Nullable Container from, @Nullable Container to) {
         String segment = scope.only();
-        if (segment != null) {
-            Key key = field.key().parse(segment);
-            if (key != null) {
-                child(at, scope, field, key, from == null ? null : from.get(key), to == null ? null : to.get(key));
-            }
-            return;
+        if (segment == null) {
+            return Container.differences(from, to);
         }
-        if (from == null || to == null) {
-            Container only = from == null ? to : from;
-            if (only == null) {
-                return;
-            }
-            Iterator<MapEntry<Node>> entries = only.entries(null);
-            while (entries.hasNext()) {
-                MapEntry<Node> entry = entries.next();
-                child(
-                        at,
-                        scope,
-                        field,
-                        entry.key(),
-                        from == null ? null : entry.value(),
-                        to == null ? null : entry.value());
-            }
-            return;
-        }
-        Iterator<Difference<Node>> differences = Container.differences(from, to);
-        while (differences.hasNext()) {
-            Difference<Node> difference = differences.next();
-            child(at, scope, field, difference.key(), difference.left(), difference.right());
-        }
+        Key key = field.key().parse(segment);
+        return key == null
+                ? Collections.emptyIterator()
+                : List.of(new Difference<Node>(
+                                key, from == null ? null : from.get(key), to == null ? null : to.get(key)))
+                        .iterator();
     }
 
-    private static void child(
-            ConfigPath at, DiffScope scope, ChildField field, Key key, @Nullable Node from, @Nullable Node to) {
-        String segment = field.key().format(key);
+    private void child(ConfigPath at, DiffScope scope, ChildField field, Difference<Node> child) {
+        String segment = field.key().format(child.key());
         DiffScope below = scope.below(field, segment);
         if (below != null) {
-            nodes(at.with(segment), below, from, to);
+            enter(at.with(segment), below, child.left(), child.right());
         }
     }
 

@@ -25,4 +25,9 @@ public record NodePair(
     public boolean keepsOwn() {
         return before != null && after != null && before.ownEquals(after);
     }
+
+    /** Estimates the heap that the pair keeps alive. */
+    public long heapBytes() {
+        return 100 + (before == null ? 0 : before.heapBytes()) + (after == null ? 0 : after.heapBytes());
+    }
 }

@@ -3,11 +3,13 @@ package io.revtree.watch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.CorruptObjectException;
+import io.revtree.LimitExceededException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.commit.BranchHead;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
+import io.revtree.memory.WorkMemory;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
@@ -47,8 +49,8 @@ final class Delivery implements Runnable {
                 if (step == null) {
                     return;
                 }
-                run(step);
-            } catch (PrunedRevisionException e) { // the listener's position was pruned
+                WorkMemory.run(registration.memory, () -> run(step));
+            } catch (PrunedRevisionException | LimitExceededException e) { // a state replaces the changes
                 positions.restart(registration);
             } catch (RevisionNotFoundException e) { // the branch was deleted, and may be created again
                 feed.retryLater(registration, e);

@@ -1,6 +1,7 @@
 package io.revtree.watch;
 
 import io.revtree.Registration;
+import io.revtree.memory.WorkMemory;
 import io.revtree.store.BlobId;
 import io.revtree.tree.PathPattern;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ final class ListenerRegistration implements Registration {
     private final BranchFeed feed;
     private final PathPattern pattern;
     private final Consumer<FeedEvent> listener;
+
+    /** The bound on the deliveries to the listener; null for none. */
+    final @Nullable WorkMemory memory;
 
     /** Commit after which the listener wants to start; null once it was looked up. */
     @Nullable
@@ -76,6 +80,8 @@ final class ListenerRegistration implements Registration {
         this.pendingState = pendingState;
         this.begun = startAfter == null && pendingState == null;
         this.listener = listener;
+        WorkMemory current = WorkMemory.current();
+        this.memory = current != null && current.isForListeners() ? current : null;
     }
 
     BranchFeed feed() {

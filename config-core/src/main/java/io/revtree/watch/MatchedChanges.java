@@ -1,11 +1,13 @@
 package io.revtree.watch;
 
 import io.revtree.ConfigChange;
+import io.revtree.tree.NodeChange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * patterns are kept, and listeners compute the changes for themselves. Filled by one thread, then immutable.
  */
 final class MatchedChanges {
+
+    /** This much heap counts as one more change. */
+    private static final int CHANGE_BYTES = 2048;
 
     private final int max;
     private final Map<WatchedPattern, @Nullable List<ConfigChange>> changes = new LinkedHashMap<>();
@@ -29,17 +34,22 @@ final class MatchedChanges {
         return size > max;
     }
 
-    /** Adds a pattern that matched, when changes are not kept any more. */
-    void add(WatchedPattern watchedPattern) {
-        changes.put(watchedPattern, null);
-    }
-
-    void add(WatchedPattern watchedPattern, ConfigChange change) {
-        List<ConfigChange> matched = changes.computeIfAbsent(watchedPattern, absent -> new ArrayList<>(1));
-        if (matched == null || ++size > max) {
-            changes.replaceAll((each, kept) -> null);
-        } else {
-            matched.add(change);
+    /** Adds a change with the patterns that it matches. */
+    void add(Set<WatchedPattern> matched, NodeChange change) {
+        if (!isOverLimit()) {
+            size += matched.size() + (int) Math.min(max, change.messageBytes() / CHANGE_BYTES);
+            if (isOverLimit()) {
+                changes.replaceAll((each, kept) -> null);
+            }
+        }
+        if (isOverLimit()) {
+            matched.forEach(pattern -> changes.put(pattern, null));
+            return;
+        }
+        ConfigChange kept = change.toConfigChange();
+        for (WatchedPattern pattern : matched) {
+            Objects.requireNonNull(changes.computeIfAbsent(pattern, absent -> new ArrayList<>(1)))
+                    .add(kept);
         }
     }
 

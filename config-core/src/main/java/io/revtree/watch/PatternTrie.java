@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,23 +75,33 @@ public final class PatternTrie {
      */
     MatchedChanges between(Tree from, Tree to, int max) {
         MatchedChanges matches = new MatchedChanges(max);
+
+        TreeContext common = TreeDiff.commonContext(from, to);
+        TreeDiff.between(from.in(common), to.in(common), scope(matches::add));
+        return matches;
+    }
+
+    private DiffScope scope(BiConsumer<Set<WatchedPattern>, NodeChange> matches) {
         Set<PatternNode> start = new LinkedHashSet<>();
         root.addTo(start);
-        TreeContext common = TreeDiff.commonContext(from, to);
-        TreeDiff.between(from.in(common), to.in(common), new Scope(start, matches));
-        return matches;
+        return new Scope(start, matches);
     }
 
     /** Returns the changes between two trees that match one pattern, in path order. */
     public static List<ConfigChange> changes(PathPattern pattern, Tree from, Tree to) {
         PatternTrie alone = new PatternTrie();
-        WatchedPattern watchedPattern = alone.add(pattern, 0);
-        List<ConfigChange> changes = alone.between(from, to, Integer.MAX_VALUE).of(watchedPattern);
-        return changes == null ? List.of() : changes;
+        alone.add(pattern, 0);
+        TreeContext common = TreeDiff.commonContext(from, to);
+        return TreeDiff.changes(
+                from.in(common),
+                to.in(common),
+                out -> alone.scope((matched, change) -> out.accept(change)),
+                Integer.MAX_VALUE);
     }
 
     /** The patterns that can still match below one path. */
-    private record Scope(Set<PatternNode> nodes, MatchedChanges matches) implements DiffScope {
+    private record Scope(Set<PatternNode> nodes, BiConsumer<Set<WatchedPattern>, NodeChange> matches)
+            implements DiffScope {
 
         @Override
         public @Nullable DiffScope below(String segment) {
@@ -140,14 +151,9 @@ public final class PatternTrie {
 
         @Override
         public void accept(NodeChange change) {
-            ConfigChange configChange = null;
-            for (WatchedPattern watchedPattern : patternsOf(change)) {
-                if (matches.isOverLimit()) {
-                    matches.add(watchedPattern);
-                } else {
-                    configChange = configChange == null ? change.toConfigChange() : configChange;
-                    matches.add(watchedPattern, configChange);
-                }
+            Set<WatchedPattern> matched = patternsOf(change);
+            if (!matched.isEmpty()) {
+                matches.accept(matched, change);
             }
         }
 

@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.CommitId;
-import io.revtree.ConfigChange;
+import io.revtree.ConfigPath;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import io.revtree.store.BlobId;
+import io.revtree.tree.NodeChange;
 import io.revtree.tree.PathPattern;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limits of what is kept for listeners that are behind. */
@@ -42,7 +44,7 @@ class FeedBacklogTest {
     private FeedEntry entry(long from, int changes) {
         MatchedChanges matches = new MatchedChanges(1_000);
         for (int i = 0; i < changes; i++) {
-            matches.add(watchedPattern, new ConfigChange("/" + i, ChangeKind.UPDATE, null, null, List.of()));
+            matches.add(Set.of(watchedPattern), change(i));
         }
         return FeedEntry.matched(commit(from), commit(from + 1), true, from, matches);
     }
@@ -77,9 +79,9 @@ class FeedBacklogTest {
         MatchedChanges matches = new MatchedChanges(10);
         WatchedPattern other = new WatchedPattern(PathPattern.parse("/*"), 0);
         for (int i = 0; i < 11; i++) {
-            matches.add(watchedPattern, new ConfigChange("/" + i, ChangeKind.UPDATE, null, null, List.of()));
+            matches.add(Set.of(watchedPattern), change(i));
         }
-        matches.add(other);
+        matches.add(Set.of(other), change(0));
         assertThat(matches.isOverLimit()).isTrue();
         assertThat(matches.size()).isZero();
         assertThat(matches.patterns()).containsExactlyInAnyOrder(watchedPattern, other);
@@ -92,5 +94,9 @@ class FeedBacklogTest {
         FeedEntry entry = entry(3, 1);
         assertThat(entry.event(new WatchedPattern(PathPattern.parse("/"), 3))).isNotNull();
         assertThat(entry.event(new WatchedPattern(PathPattern.parse("/"), 4))).isNull();
+    }
+
+    private static NodeChange change(int number) {
+        return new NodeChange(ConfigPath.parse("/" + number), ChangeKind.UPDATE, null, null, null);
     }
 }
