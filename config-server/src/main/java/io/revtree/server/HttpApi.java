@@ -135,7 +135,7 @@ final class HttpApi extends Handler.Abstract {
         if (route.role() != Role.READ) {
             ReplyRoom.neverRefuse(call.request());
         }
-        Runnable work = () -> answer(route, call, response, callback);
+        Runnable work = () -> call.work(() -> answer(route, call, response, callback));
         Consumer<Refusal> refuse = refusal -> responses.fail(refusal, call.request(), response, callback);
         if (PathPrefix.isAt(call.path(), StoreResource.PREFIX)) {
             limits.storeCalls().run(work, refuse);

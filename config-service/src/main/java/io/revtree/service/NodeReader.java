@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** The content of one commit, with sealed or with plain secrets. A depth is a number of levels of children, or -1 for all. */
 public interface NodeReader {
 
-    /** Returns a node. */
+    /** Returns a node. At a server, a large one reads its descendants while it is written. */
     Message get(String path, int depth);
 
     /**

@@ -1,5 +1,12 @@
 package io.revtree.service;
 
+import com.google.protobuf.Message;
+import io.revtree.ContentionException;
+import io.revtree.FoundNode;
+import io.revtree.LimitExceededException;
+import io.revtree.memory.WorkMemory;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +26,47 @@ public record Page<T>(List<T> items, @Nullable T next) {
             return items.size() > limit
                     ? new Page<>(items.subList(0, limit), items.get(limit))
                     : new Page<>(items, null);
+        }
+    }
+
+    /** Reads one page of nodes as {@link #of} does, which ends early if it has no {@link Room} for more. */
+    public static Page<FoundNode> ofNodes(Stream<FoundNode> all, int limit) {
+        try (all) {
+            Iterator<FoundNode> nodes = all.iterator();
+            List<FoundNode> items = new ArrayList<>();
+            Room room = new Room();
+            while (items.size() < limit && !room.isFull() && nodes.hasNext()) {
+                FoundNode node = nodes.next();
+                items.add(node);
+                room.add(node.message());
+            }
+            return new Page<>(items, nodes.hasNext() ? nodes.next() : null);
+        }
+    }
+
+    /** The memory for the nodes of one page. Not thread-safe. */
+    public static final class Room {
+
+        private static final long BYTES_MAX = 32 << 20;
+
+        private long bytes;
+
+        /** Creates an empty room. */
+        public Room() {}
+
+        /** Counts a node of the page, with its copies in an answer. */
+        public void add(Message node) {
+            bytes += WorkMemory.ofMessage(node.getSerializedSize()) + 2L * node.getSerializedSize();
+        }
+
+        /** Returns whether the page must end, because it is large or the server is short of memory. */
+        public boolean isFull() {
+            try {
+                WorkMemory.need(bytes);
+                return bytes > BYTES_MAX;
+            } catch (LimitExceededException | ContentionException e) {
+                return true;
+            }
         }
     }
 

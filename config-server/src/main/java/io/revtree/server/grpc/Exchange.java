@@ -193,7 +193,7 @@ final class Exchange {
             isWorking = true;
         }
         try {
-            step.run();
+            memory.work(step);
         } finally {
             synchronized (this) {
                 isWorking = false;

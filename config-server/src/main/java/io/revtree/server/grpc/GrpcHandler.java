@@ -137,7 +137,10 @@ public final class GrpcHandler extends Handler.Wrapper {
             receive(
                     exchange,
                     bytesMax(exchange.method(), admission.permit()),
-                    message -> inPlace(limits.writes(), exchange, () -> pass(exchange, message)));
+                    message -> inPlace(
+                            TreeMethods.isRead(exchange.method()) ? limits.reads() : limits.writes(),
+                            exchange,
+                            () -> pass(exchange, message)));
         }
     }
 

@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,9 @@ final class TreeMethods {
 
     static final String SERVICE = DECLARED.getFullName();
     static final String COMMIT = fullName("Commit");
+
+    private static final Pattern READS =
+            Pattern.compile(".*/(Get\\w*|List\\w*|Find|Search|Log|Show|Blame|Diff|Check|Watch)");
 
     private TreeMethods() {}
 
@@ -154,6 +158,11 @@ final class TreeMethods {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(described.build());
         methods.forEach(service::addMethod);
         return service.build();
+    }
+
+    /** Returns whether a method only reads. Its calls take no places from writes, however slow their clients are. */
+    static boolean isRead(String fullName) {
+        return READS.matcher(fullName).matches();
     }
 
     static String fullName(String method) {

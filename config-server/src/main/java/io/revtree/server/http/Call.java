@@ -181,6 +181,11 @@ public final class Call {
         memory.reserve(bytes);
     }
 
+    /** Runs the work of the request within its memory. */
+    public void work(Runnable step) {
+        memory.work(step);
+    }
+
     /** Gives the reserved memory back. */
     public void endWork() {
         memory.endWork();

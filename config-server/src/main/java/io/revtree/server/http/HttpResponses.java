@@ -4,10 +4,12 @@ import io.revtree.FaultKind;
 import io.revtree.server.login.AuditLog;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.Refusal;
+import io.revtree.server.transport.ReplyRoom;
 import io.revtree.server.transport.ReplyStream;
 import io.revtree.server.transport.UnreadBody;
 import io.revtree.service.TreeService;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -38,6 +40,19 @@ public record HttpResponses(SiteGuard site, Limits limits, TreeService tree, Aud
         try (ReplyStream out = new ReplyStream(request, response, limits.replyRoom(request))) {
             reply.content().write(out);
             out.end(callback);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (RuntimeException e) {
+            if (!ReplyRoom.isOfWrite(request) || !reply.headers().containsKey(Reply.COMMIT)) {
+                throw e;
+            }
+            // The status of the fault would say that nothing was changed.
+            throw new HttpFault(
+                    504,
+                    FaultKind.OUTCOME_UNKNOWN,
+                    "commit " + reply.headers().get(Reply.COMMIT)
+                            + " was made, but its changes cannot be read; do not repeat the request",
+                    e);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.revtree.server.http;
 
-import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
+import io.revtree.service.json.RawJsonWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,6 +27,8 @@ public record Reply(
 
     public static final String YAML = "application/yaml";
 
+    static final String COMMIT = "Revtree-Commit";
+
     /** Without a buffer, each quote and comma would pass the encoder alone. */
     private static final int BUFFER_CHARS = 512;
 
@@ -39,7 +41,7 @@ public record Reply(
     /** Writes JSON. */
     @FunctionalInterface
     public interface JsonContent {
-        void write(JsonWriter out) throws IOException;
+        void write(RawJsonWriter out) throws IOException;
     }
 
     public static Reply json(JsonContent content) {
@@ -58,8 +60,7 @@ public record Reply(
     public static Reply json(int status, String type, JsonContent content) {
         return new Reply(status, Map.of(), type, stream -> {
             Writer writer = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), BUFFER_CHARS);
-            JsonWriter out = new JsonWriter(writer);
-            content.write(out);
+            content.write(new RawJsonWriter(writer));
             writer.write('\n');
             writer.flush();
         });
@@ -86,7 +87,7 @@ public record Reply(
 
     /** Returns this reply with the commit that it shows. */
     public Reply showing(Commit commit) {
-        return with("Revtree-Commit", commit.id().toString());
+        return with(COMMIT, commit.id().toString());
     }
 
     public Reply with(int otherStatus) {

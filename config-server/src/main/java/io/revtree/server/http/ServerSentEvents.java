@@ -2,6 +2,7 @@ package io.revtree.server.http;
 
 import com.google.gson.stream.JsonWriter;
 import io.revtree.CommitId;
+import io.revtree.memory.WorkMemory;
 import io.revtree.server.watch.EventFormat;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeService;
@@ -21,6 +22,9 @@ import java.nio.charset.StandardCharsets;
  */
 public record ServerSentEvents(TreeService tree, ValueForm form, int changesMax) implements EventFormat {
 
+    /** The text of an event is in a buffer that grows, in two strings, and in its bytes. */
+    private static final long COPIES = 5;
+
     @Override
     public byte[] position(CommitId commit) {
         return ("id: " + commit + "\n\n").getBytes(StandardCharsets.UTF_8);
@@ -28,7 +32,13 @@ public record ServerSentEvents(TreeService tree, ValueForm form, int changesMax)
 
     @Override
     public byte[] event(WatchEvent event) {
-        StringWriter data = new StringWriter();
+        StringWriter data = new StringWriter() {
+            @Override
+            public void write(int character) { // each value has a comma or a bracket behind it
+                WorkMemory.need(COPIES * getBuffer().length());
+                super.write(character);
+            }
+        };
         TreeJson json = form.json(tree);
         String name;
         try (JsonWriter out = new JsonWriter(data)) {

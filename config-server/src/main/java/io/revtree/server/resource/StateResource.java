@@ -79,7 +79,7 @@ public final class StateResource {
         int limit = parameters.limit();
         boolean isDryRun = parameters.flag("dry_run");
         parameters.refuseOthers();
-        Page<FoundNode> found = Page.of(state.find(search).limit(isDryRun ? 0 : Long.MAX_VALUE), limit);
+        Page<FoundNode> found = Page.ofNodes(state.find(search).limit(isDryRun ? 0 : Long.MAX_VALUE), limit);
         TreeJson json = call.json();
         return Reply.object(out -> {
                     out.name("items").beginArray();

@@ -2,10 +2,11 @@ package io.revtree.server.resource;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.FaultKind;
 import io.revtree.FieldPath;
+import io.revtree.LimitExceededException;
 import io.revtree.PageRequest;
 import io.revtree.json.JsonCodec;
-import io.revtree.json.JsonSink;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
@@ -13,18 +14,19 @@ import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.server.http.ValueForm;
+import io.revtree.server.http.YamlReply;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
 import io.revtree.service.TreeState;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.json.BinaryValues;
+import io.revtree.service.json.RawJsonWriter;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.json.UnrevealedJson;
-import io.revtree.service.yaml.YamlWriter;
 import io.revtree.value.NestedValue;
+import java.io.IOException;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One read of a node, a value in it or a page of a container: {@code GET /v1/tree/PATH}. Used by one thread. */
@@ -33,11 +35,13 @@ final class TreeRead {
     private final Call call;
     private final String path;
     private final boolean reveals;
+    private final boolean isBinary;
     private final TreeState state;
     private final Unrevealed unrevealed = new Unrevealed();
 
     private TreeRead(Call call) {
         this.call = call;
+        this.isBinary = ValueForm.of(call.request()).isBinary();
         this.path = TreeResource.path(call);
         this.reveals = call.parameters().flag("reveal");
         if (reveals) {
@@ -93,7 +97,7 @@ final class TreeRead {
         return tagged(
                 0,
                 () -> isYaml
-                        ? yaml(out -> out.value(value.element()))
+                        ? YamlReply.of(out -> out.value(value.element()))
                         : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n"));
     }
 
@@ -102,7 +106,17 @@ final class TreeRead {
         if (reveals) {
             return content.get();
         }
-        String tag = state.tag(path, depth).toString();
+        String tag;
+        try {
+            tag = state.tag(path, depth).toString();
+        } catch (LimitExceededException e) {
+            throw new HttpFault(
+                    413,
+                    FaultKind.TOO_LARGE,
+                    path + " has too many children for an ETag of this depth; add etag=false, or read with depth=all",
+                    e);
+        }
+        call.endWork(); // the content needs none of that memory, however slowly it is read
         return (Preconditions.isKnown(call, tag) ? Reply.empty(304) : content.get()).tagged(tag);
     }
 
@@ -114,19 +128,19 @@ final class TreeRead {
         };
     }
 
-    private static Reply yaml(Consumer<JsonSink> content) {
-        YamlWriter out = new YamlWriter();
-        content.accept(out);
-        return Reply.text(Reply.YAML, out + "\n");
+    private Reply node(Message node, boolean isYaml) {
+        return isYaml
+                ? YamlReply.of(out -> call.tree().codec().write(node, false, out))
+                : Reply.json(out -> write(out, call.json(), node, true));
     }
 
-    private Reply node(Message node, boolean isYaml) {
-        if (isYaml) {
-            return yaml(out -> call.tree().codec().write(node, false, out));
+    /** Writes a node of any size. */
+    private void write(RawJsonWriter out, TreeJson json, Message node, boolean isPretty) throws IOException {
+        if (isBinary) {
+            json.node(out, node);
+        } else {
+            call.tree().codec().print(node, isPretty, out.rawValue());
         }
-        return ValueForm.of(call.request()).isBinary()
-                ? Reply.json(out -> call.json().node(out, node))
-                : Reply.text(Reply.JSON, call.tree().codec().pretty(node) + "\n");
     }
 
     private Reply list(ConfigPath container, int depth, PageRequest page, boolean isTagged) {
@@ -138,7 +152,8 @@ final class TreeRead {
             for (String key : keys.items()) {
                 out.beginObject();
                 out.name("key").value(key);
-                json.member(out, "value", reader.item(container.with(key).toString(), depth));
+                out.name("value");
+                write(out, json, reader.item(container.with(key).toString(), depth), false);
                 out.endObject();
             }
             out.endArray();

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
@@ -23,6 +24,7 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
+import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +119,12 @@ public final class TreeResource {
             Write edits =
                     new Write.Edits(List.of(edit), conditions, call.parameters().text("base"));
             return new WriteCall(call).deciding(null).reply(edits, (outcome, reply) -> {
-                ConfigPath created = created(outcome, place, isAdded);
+                ConfigPath created;
+                try {
+                    created = edit instanceof Edit.Remove ? null : created(outcome, place, isAdded);
+                } catch (ConfigException | StoreException e) { // the commit has landed, and must not appear to fail
+                    created = null;
+                }
                 if (created == null) {
                     return isAdded ? reply.with(201) : reply;
                 }

@@ -41,7 +41,7 @@ public final class Limits {
         return body;
     }
 
-    /** Returns the places for requests without a body. */
+    /** Returns the places for requests without a body, and for the reads of gRPC. */
     public RequestLimit reads() {
         return reads;
     }

@@ -1,5 +1,8 @@
 package io.revtree.server.transport;
 
+import io.revtree.ContentionException;
+import io.revtree.LimitExceededException;
+import io.revtree.memory.WorkMemory;
 import io.revtree.server.transport.Refusal.Reason;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><em>Transit</em> has long headers, the beginnings of bodies, and short responses that the client has not read
  *       yet. Nobody waits for it.
  *   <li><em>Bodies</em> has room for the whole of each longer body. A request waits for it without a thread.
- *   <li><em>Work</em> has the parsed forms, as each protocol estimates them.
+ *   <li><em>Work</em> has the parsed forms, as each protocol estimates them. A request takes more of it, without
+ *       waiting, when its {@link WorkMemory} grows. Reads get at most half in that way, as their clients may be slow.
  * </ol>
  *
  * The pools have 8, 32 and 96 MiB in a heap of 256 MiB. Work gets more than half of any heap beyond that. The cache of
@@ -41,6 +45,8 @@ public final class MemoryBudget {
     /** Length of a head, and of a response, that is included in {@link #HEAP_BYTES_PER_REQUEST}. */
     public static final int FREE_BYTES = 4 << 10;
 
+    private static final String IN_USE = "other requests use the server's memory; try again";
+
     private static final String SHARE = Share.class.getName();
 
     private final Semaphore requests;
@@ -49,6 +55,7 @@ public final class MemoryBudget {
     private final RequestLimit bodies;
     private final long workBytes;
     private final Semaphore workKib;
+    private final Semaphore readKib;
     private final long waitMillisMax;
 
     /**
@@ -65,6 +72,7 @@ public final class MemoryBudget {
         this.bodies = new RequestLimit(bodiesBytes, waitMillisMax, server);
         this.workBytes = Math.max(heap / 8 * 3, heap / 8 * 5 - 64 * MIB) / KIB * KIB;
         this.workKib = new Semaphore((int) (workBytes / KIB), true);
+        this.readKib = new Semaphore((int) (workBytes / 2 / KIB));
         this.waitMillisMax = waitMillisMax;
     }
 
@@ -88,7 +96,7 @@ public final class MemoryBudget {
             return null;
         }
         request.addIdleTimeoutListener(timeout -> false); // clients can be too slow, but the work may take long
-        Share share = new Share();
+        Share share = new Share(request);
         request.setAttribute(SHARE, share);
         Request.addCompletionListener(request, fault -> {
             share.unhold(Integer.MAX_VALUE);
@@ -106,12 +114,57 @@ public final class MemoryBudget {
     /** Memory that one request holds. Thread-safe. */
     public final class Share {
 
+        private final Request owner;
+
         // Guarded by this.
         private int transitBytes;
         private long bodyBytes;
         private int reservedKib;
+        private int reservedReadKib;
 
-        private Share() {}
+        private Share(Request owner) {
+            this.owner = owner;
+        }
+
+        /** Runs the work of the request, which reserves further memory as it needs it. */
+        public void work(Runnable step) {
+            WorkMemory growing = new WorkMemory() {
+                @Override
+                protected void reserve(long bytes) {
+                    growTo(bytes);
+                }
+            };
+            WorkMemory.run(growing, step);
+        }
+
+        private synchronized void growTo(long bytes) {
+            if (bytes / KIB <= reservedKib) {
+                return;
+            }
+            boolean isRead = !ReplyRoom.isOfWrite(owner);
+            long bytesMax = isRead ? workBytes / 2 : workBytes;
+            if (bytes > bytesMax) {
+                throw new LimitExceededException(
+                        "/",
+                        "the request needs more than the " + (bytesMax >> 20)
+                                + " MiB of memory that the server has for it; "
+                                + (isRead
+                                        ? "ask for a smaller part of the tree or of the change"
+                                        : "make the change in smaller parts")
+                                + ", run the command with --store, or give the server a larger heap with java -Xmx");
+            }
+            int kib = (int) (bytes / KIB) - reservedKib;
+            int ofReads = isRead ? kib : 0;
+            if (!readKib.tryAcquire(ofReads)) {
+                throw new ContentionException(IN_USE);
+            }
+            if (!workKib.tryAcquire(kib)) {
+                readKib.release(ofReads);
+                throw new ContentionException(IN_USE);
+            }
+            reservedKib += kib;
+            reservedReadKib += ofReads;
+        }
 
         /**
          * Takes memory for the URL and the headers of the request.
@@ -186,7 +239,7 @@ public final class MemoryBudget {
             }
             int kib = (int) ((bytes + KIB - 1) / KIB);
             if (!awaitWork(kib)) {
-                throw new Refusal(Reason.BUSY, "other requests use the server's memory; try again");
+                throw new Refusal(Reason.BUSY, IN_USE);
             }
             synchronized (this) {
                 reservedKib = kib;
@@ -202,10 +255,12 @@ public final class MemoryBudget {
             }
         }
 
-        /** Gives back what {@link #reserve} has taken. */
+        /** Gives back what {@link #reserve} and {@link #work} have taken. */
         public synchronized void endWork() {
             workKib.release(reservedKib);
             reservedKib = 0;
+            readKib.release(reservedReadKib);
+            reservedReadKib = 0;
         }
     }
 }

@@ -30,6 +30,11 @@ public final class ReplyRoom implements AutoCloseable {
         request.setAttribute(OF_WRITE, true);
     }
 
+    /** Returns whether {@link #neverRefuse} has marked a request. */
+    public static boolean isOfWrite(Request request) {
+        return request.getAttribute(OF_WRITE) != null;
+    }
+
     /**
      * Counts further bytes of the response.
      *
@@ -43,7 +48,7 @@ public final class ReplyRoom implements AutoCloseable {
             return;
         }
         hasPermit = longReplies.tryAcquire();
-        if (!hasPermit && request.getAttribute(OF_WRITE) == null) {
+        if (!hasPermit && !isOfWrite(request)) {
             throw new Refusal(Reason.BUSY, "too many clients read long responses; try again, or read less");
         }
         isLong = true;

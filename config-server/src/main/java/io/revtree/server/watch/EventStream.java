@@ -2,6 +2,7 @@ package io.revtree.server.watch;
 
 import io.revtree.CommitId;
 import io.revtree.Registration;
+import io.revtree.memory.WorkMemory;
 import io.revtree.server.login.Admission;
 import io.revtree.server.login.AuditLog;
 import io.revtree.service.Feed;
@@ -14,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.util.Callback;
@@ -45,6 +47,7 @@ final class EventStream {
 
     // Guarded by this.
     private final Queue<byte[]> pending = new ArrayDeque<>();
+    private List<byte[]> sending = List.of();
     private int pendingBytes;
     private boolean isWriting;
     private boolean isClosing;
@@ -78,9 +81,21 @@ final class EventStream {
 
     /** Sends the headers, and begins to watch. */
     synchronized void start() {
-        watch = feed.watch(last, this::changed); // its events wait until this returns
+        watch = watchFromLast(); // its events wait until this returns
         streams.add(this); // no earlier, or a heart-beat would begin a second watch
         add(format.position(last));
+    }
+
+    private Feed.Watch watchFromLast() {
+        return WorkMemory.call(SharedEvents.MEMORY, () -> feed.watch(last, this::changed));
+    }
+
+    /** Returns the bytes of an event, which must be released. Without memory for its changes, the client gets its state. */
+    private byte[] hold(WatchEvent event) {
+        Supplier<byte[]> state = () ->
+                format.event(new WatchEvent.Replaced(tree.at(event.commit().id().toString())));
+        byte[] text = events.get(format, pattern, event, state);
+        return events.tryHold(text) ? text : state.get();
     }
 
     private void changed(WatchEvent event) {
@@ -90,7 +105,7 @@ final class EventStream {
         }
         byte[] text;
         try {
-            text = events.get(format, pattern, event);
+            text = hold(event);
         } catch (RuntimeException | OutOfMemoryError e) { // the client connects again, and misses nothing
             end(e);
             return;
@@ -98,6 +113,7 @@ final class EventStream {
         Registration behind = null;
         synchronized (this) {
             if (isEnded) {
+                events.release(text);
                 return;
             }
             last = event.commit().id();
@@ -205,10 +221,11 @@ final class EventStream {
         List<byte[]> next = next();
         if (!next.isEmpty()) {
             isWriting = true;
+            sending = next;
             int bytes = next.stream().mapToInt(event -> event.length).sum();
             sink.send(next, Callback.from(() -> written(bytes), this::end));
         } else if (watch == null) {
-            watch = feed.watch(last, this::changed);
+            watch = watchFromLast();
         }
     }
 
@@ -223,8 +240,14 @@ final class EventStream {
         return next;
     }
 
+    private void releaseSending() {
+        sending.forEach(events::release);
+        sending = List.of();
+    }
+
     private void written(int bytes) {
         synchronized (this) {
+            releaseSending();
             pendingBytes -= bytes;
             isWriting = false;
             if (!isClosing && !isEnded) {
@@ -245,6 +268,8 @@ final class EventStream {
             }
             isEnded = true;
             broken = fault == null && isWriting ? new EofException("the server ends its watches") : fault;
+            releaseSending();
+            pending.forEach(events::release);
             pending.clear();
             open = watch;
             watch = null;

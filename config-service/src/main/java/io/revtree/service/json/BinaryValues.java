@@ -35,6 +35,9 @@ public final class BinaryValues implements TreeJson.NodeWriter {
     /** The header with the ids of the schemas that the client has, separated by commas. */
     public static final String KNOWN_HEADER = "Revtree-Schemas";
 
+    /** Size up to which a copy of a node is cheaper than the buffers of a stream. */
+    private static final int COPIED_BYTES_MAX = 8 << 10;
+
     private final Function<Descriptor, Schema> schemaOf;
     private final Set<String> known;
     private final Map<Descriptor, String> ids = new HashMap<>();
@@ -55,7 +58,11 @@ public final class BinaryValues implements TreeJson.NodeWriter {
         Descriptor type = node.getDescriptorForType();
         out.beginObject();
         out.name("@type").value(type.getFullName());
-        out.name("@base64").value(Base64.getEncoder().encodeToString(node.toByteArray()));
+        if (out.name("@base64") instanceof RawJsonWriter raw && node.getSerializedSize() > COPIED_BYTES_MAX) {
+            raw.base64Value(node);
+        } else {
+            out.value(Base64.getEncoder().encodeToString(node.toByteArray()));
+        }
         String id = ids.get(type);
         if (id == null) {
             ids.put(type, schemaMembers(out, schemaOf.apply(type)));

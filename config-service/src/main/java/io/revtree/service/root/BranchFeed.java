@@ -10,6 +10,7 @@ import io.revtree.ConfigEvent;
 import io.revtree.ConfigListener;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.LimitExceededException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Region;
 import io.revtree.Registration;
@@ -22,6 +23,7 @@ import io.revtree.service.WatchEvent;
 import io.revtree.service.access.Permit;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.request.RequestException;
+import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +130,7 @@ final class BranchFeed implements Feed {
             List<ConfigChange> changes;
             try {
                 changes = visible(filter, commit, from, all);
-            } catch (PrunedRevisionException e) {
+            } catch (PrunedRevisionException | LimitExceededException | StoreException e) { // the state misses nothing
                 replace(filter, root.at(id));
                 return;
             }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,15 @@ final class RevealingReader implements NodeReader {
     @Override
     public Message get(String path, int depth) {
         require(path, depth != 0);
-        Message node = plain.get(path, depth);
+        List<Violation> spoiled = new ArrayList<>();
+        Message node = LazyNode.ifLarge(revealed(spoiled::add), path, depth);
+        if (node instanceof LazyNode) {
+            // An answer names the spoiled values before its content, so they are found in a pass of their own.
+            int unused = LazyNode.of(plain, path, depth).getSerializedSize();
+            node = LazyNode.of(revealed(again -> {}), path, depth);
+        } else {
+            spoiled.forEach(unrevealed::add);
+        }
         log(path, null, depth);
         return node;
     }
@@ -59,9 +68,7 @@ final class RevealingReader implements NodeReader {
         NestedValue stored = NodeValues.present(path, NodeValues.of(sealed.schema(), sealed.get(path, 0)), field);
         FieldPath byPositions = stored.pathByPositions();
         List<Violation> spoiled = new ArrayList<>();
-        NestedValue node = NodeValues.of(
-                sealed.schema(),
-                sealed.revealed(filter.permit().revealable(), spoiled::add).get(path, 0));
+        NestedValue node = NodeValues.of(sealed.schema(), revealed(spoiled::add).get(path, 0));
         spoiled.stream()
                 .filter(value -> node.at(FieldPath.parse(value.field()))
                         .pathByPositions()
@@ -81,7 +88,11 @@ final class RevealingReader implements NodeReader {
     @Override
     public Message item(String path, int depth) {
         require(ConfigPath.parse(path).above().toString(), true);
-        return mayReveal(path, depth != 0) ? get(path, depth) : sealed.get(path, depth);
+        return mayReveal(path, depth != 0) ? get(path, depth) : LazyNode.ifLarge(sealed, path, depth);
+    }
+
+    private ConfigSnapshot revealed(Consumer<Violation> spoiled) {
+        return sealed.revealed(filter.permit().revealable(), spoiled);
     }
 
     private void require(String path, boolean isDeep) {

@@ -87,12 +87,12 @@ class SnapshotState implements TreeState {
 
     @Override
     public boolean exists(String path) {
-        return isPlace(path) && reading(path).exists(path);
+        return isPlace(snapshot, path) && reading(path).exists(path);
     }
 
     @Override
     public Message get(String path, int depth) {
-        return reading(path).get(path, depth);
+        return LazyNode.ifLarge(reading(path), path, depth);
     }
 
     @Override
@@ -117,7 +117,7 @@ class SnapshotState implements TreeState {
             String below = place.path().field(field.getName()).toString();
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     && !field.isMapField()
-                    && isPlace(below)
+                    && isPlace(snapshot, below)
                     && filter.extent(snapshot, below) != Region.Extent.NONE) {
                 long count = !exists ? 0 : field.isRepeated() ? snapshot.count(below) : snapshot.exists(below) ? 1 : 0;
                 children.add(new ChildSummary(field.getName(), field.isRepeated(), count));
@@ -126,7 +126,7 @@ class SnapshotState implements TreeState {
         return children;
     }
 
-    private boolean isPlace(String path) {
+    static boolean isPlace(ConfigSnapshot snapshot, String path) {
         try {
             var unused = snapshot.canonicalPath(path);
             return true;

@@ -3,10 +3,12 @@ package io.revtree.service.yaml;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import io.revtree.json.JsonSink;
+import io.revtree.json.TextParts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writer for one JSON value as YAML. A text has quotes unless every reader takes it for a text without them, whether it follows YAML 1.1
@@ -26,6 +28,18 @@ public final class YamlWriter implements JsonSink {
 
     /** True where the next line begins on the one that is there, after a dash or at the start. */
     private boolean inline = true;
+
+    private final @Nullable TextParts parts;
+
+    /** Creates a writer that keeps its text. */
+    public YamlWriter() {
+        this(null);
+    }
+
+    /** Creates a writer that passes its text on while it grows, and keeps only the end. */
+    public YamlWriter(@Nullable TextParts parts) {
+        this.parts = parts;
+    }
 
     /** An object or a list that has begun. */
     private static final class Level {
@@ -95,6 +109,9 @@ public final class YamlWriter implements JsonSink {
     }
 
     private void beginLine(Level level) {
+        if (parts != null) {
+            parts.takeIfLong(text);
+        }
         level.empty = false;
         if (!inline) {
             text.append('\n').append(" ".repeat(level.indent));
