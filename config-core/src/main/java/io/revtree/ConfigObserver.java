@@ -45,8 +45,8 @@ public interface ConfigObserver {
     default void commitFailed(String branch, Throwable fault, Duration time, int tries) {}
 
     /**
-     * Called when this root has confirmed a commit with a deadline, or taken it back. Of all processes, only the one that records the
-     * outcome is told.
+     * Called once when a commit with a deadline is confirmed or taken back, if this root has done that or keeps the deadline. Several
+     * processes can be told of one commit.
      *
      * @param branch the name of the branch
      * @param commit the commit that had the deadline

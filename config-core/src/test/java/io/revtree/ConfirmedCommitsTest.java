@@ -399,4 +399,16 @@ class ConfirmedCommitsTest extends WaitingCommits {
             assertThat(first.confirmations().keeper()).isNull();
         }
     }
+
+    @Test
+    void theRollbacksOfTheLastDayAreListedLatestFirst() {
+        String first = waitingVersion("2");
+        String second = waitingVersion("3");
+        bob().confirm(waitingVersion("4"));
+        bob().rollback(second);
+        bob().rollback(first);
+
+        assertThat(bob().takenBack()).map(status -> status.commit().toString()).containsExactly(first, second);
+        assertThat(later(25 * 60).confirmations().takenBack()).isEmpty();
+    }
 }

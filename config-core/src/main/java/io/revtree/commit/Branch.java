@@ -259,6 +259,11 @@ public final class Branch {
                 head, info, info.deadline() == null ? update : deadlines.get().admit(this, info, head, update));
     }
 
+    /** Returns the deadlines of the tree's commits. */
+    public DeadlineGuard deadlines() {
+        return deadlines.get();
+    }
+
     /** Returns an update after the guard of its commit has let it pass, if there is one. */
     BranchUpdate judged(BranchHead head, CommitInfo info, BranchUpdate update) {
         Guard guard = info.guard();

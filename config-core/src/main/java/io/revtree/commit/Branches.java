@@ -40,6 +40,11 @@ public final class Branches {
         deadlines = guard;
     }
 
+    /** Returns the deadlines of the tree's commits. */
+    public DeadlineGuard deadlines() {
+        return Objects.requireNonNull(deadlines);
+    }
+
     /**
      * Returns the branch with a name.
      *
@@ -68,7 +73,7 @@ public final class Branches {
                     "there is no branch '" + RefName.shown(name) + "'; there are " + names());
         }
         // Created outside of the map, which would block other branches while the store is read.
-        Branch opened = new Branch(repository, name, value, follower, () -> Objects.requireNonNull(deadlines));
+        Branch opened = new Branch(repository, name, value, follower, this::deadlines);
         Branch before = open.putIfAbsent(name, opened);
         return before == null ? opened : before;
     }

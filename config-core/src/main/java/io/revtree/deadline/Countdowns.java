@@ -35,7 +35,7 @@ final class Countdowns {
 
     /** Notes a look of the keeper. A commit that it did not find has arrived after the look began. */
     synchronized void looked(Round round) {
-        Round.transactions(round.landed()).forEach(this::sighting);
+        Round.transactions(round.waiting()).forEach(this::sighting);
         forgetOthers(round);
         hasLooked = true;
         lookedNanos = round.beganNanos();
@@ -43,7 +43,7 @@ final class Countdowns {
 
     /** Forgets the commits that were seen before a round, and do not wait in it. */
     synchronized void forgetOthers(Round round) {
-        Set<String> waiting = Round.transactions(round.landed());
+        Set<String> waiting = Round.transactions(round.waiting());
         sightings
                 .entrySet()
                 .removeIf(each -> !waiting.contains(each.getKey()) && each.getValue().nanos - round.beganNanos() < 0);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +59,11 @@ final class DeadlineRecords {
 
     static boolean hasEnded(Entry entry) {
         return entry.getState() == Entry.State.CONFIRMED || entry.getState() == Entry.State.TAKEN_BACK;
+    }
+
+    /** Returns whether the commit of a record is in place, and may not stay. */
+    static boolean isUndecided(Entry entry) {
+        return entry.getState() == Entry.State.WAITING || entry.getState() == Entry.State.TAKING_BACK;
     }
 
     /** Returns the first line of a text, with at most so many characters. */
@@ -147,8 +153,14 @@ final class DeadlineRecords {
                 path(entry), entry.toBuilder().setEnded(number).clearProblem().build(), false);
         List<Entry> all = entries(next);
         Set<String> needed = tagPrefixes(all);
+        Set<String> waitingBranches = new HashSet<>();
         for (Entry each : all) {
-            if (each.getEnded() <= number - ENDED_MAX && !needed.contains(tagPrefix(each))) {
+            if (isUndecided(each)) {
+                waitingBranches.add(each.getBranch());
+            }
+            // A rollback can bring back values of an earlier commit, whose confirmation then waits for them.
+            boolean uncovers = each.getState() == Entry.State.TAKEN_BACK && waitingBranches.contains(each.getBranch());
+            if (each.getEnded() <= number - ENDED_MAX && !uncovers && !needed.contains(tagPrefix(each))) {
                 next = next.remove(path(each));
             }
         }

@@ -33,8 +33,9 @@ public final class Deadlines {
         this.repository = repository;
         this.records = new DeadlineRecords(repository);
         this.countdowns = new Countdowns(repository);
-        this.settler = new Settler(repository, records, countdowns, branches, ledgers, listener);
-        this.keeper = new Keeper(repository, records, countdowns, settler);
+        Endings endings = new Endings(repository.settings().observer());
+        this.settler = new Settler(repository, records, countdowns, branches, ledgers, listener, endings);
+        this.keeper = new Keeper(repository, records, countdowns, settler, endings);
         branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));
     }
 

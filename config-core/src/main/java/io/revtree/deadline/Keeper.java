@@ -1,5 +1,7 @@
 package io.revtree.deadline;
 
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
 import io.revtree.Registration;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.lease.LeaseKeeper;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +38,7 @@ final class Keeper {
     private final DeadlineRecords records;
     private final Countdowns countdowns;
     private final Settler settler;
+    private final Endings endings;
     private final LeaseRef leaseRef;
 
     // Guarded by this:
@@ -45,11 +49,15 @@ final class Keeper {
     private @Nullable LeaseKeeper lease;
     private @Nullable Thread thread;
 
-    Keeper(Repository repository, DeadlineRecords records, Countdowns countdowns, Settler settler) {
+    /** Whether the present thread was ever asked to keep all deadlines. */
+    private volatile boolean hasKeptAll;
+
+    Keeper(Repository repository, DeadlineRecords records, Countdowns countdowns, Settler settler, Endings endings) {
         this.repository = repository;
         this.records = records;
         this.countdowns = countdowns;
         this.settler = settler;
+        this.endings = endings;
         this.leaseRef = new LeaseRef(
                 repository.store(), "deadlines", repository.settings().clock());
         Registration unused = repository.onClose(this::stop);
@@ -63,6 +71,7 @@ final class Keeper {
 
     /** Keeps all deadlines until the registration is closed. */
     synchronized Registration keepAll() {
+        hasKeptAll = true;
         if (registrations++ == 0) {
             lease = new LeaseKeeper(leaseRef, "", this::createLease, () -> {});
             lease.start();
@@ -90,6 +99,11 @@ final class Keeper {
      */
     List<Entry> settle(Round round, Predicate<Entry> isKept, List<RuntimeException> faults) {
         round.lapsed().forEach(records::lapse);
+        round.unreadable().stream()
+                .filter(isKept)
+                .forEach(entry -> faults.add(new DeadlineException(
+                        FaultKind.DAMAGED,
+                        "commit " + DeadlineRecords.id(entry.getCommit()) + ": " + entry.getProblem())));
         List<Entry> ended = new ArrayList<>();
         for (Entry entry : round.landed()) {
             try {
@@ -115,6 +129,7 @@ final class Keeper {
         if (thread != null) {
             SystemCalls.unpark(thread);
         } else if (!repository.isClosed()) {
+            hasKeptAll = registrations > 0;
             Thread started = SystemCalls.daemon(new Loop(), "revtree-deadlines");
             started.start();
             thread = started;
@@ -158,6 +173,10 @@ final class Keeper {
         return !repository.isClosed() && (registrations > 0 || own.containsKey(entry.getTransaction()));
     }
 
+    private synchronized Set<String> adopted() {
+        return Set.copyOf(own.keySet());
+    }
+
     private synchronized void forgetEnded(Round round) {
         Set<String> open = Round.transactions(round.open());
         own.entrySet().removeIf(each -> !open.contains(each.getKey()) && each.getValue() - round.beganNanos() < 0);
@@ -169,6 +188,9 @@ final class Keeper {
         private long releasedNanos;
         private long retriedNanos = SystemCalls.nanoTime() - RETRY_NANOS;
         private boolean hasWarned;
+
+        /** The records of the last round; null before the first one. */
+        private @Nullable List<Entry> seen;
 
         @Override
         public void run() {
@@ -182,6 +204,38 @@ final class Keeper {
                 Thread.interrupted(); // a hook may have left the flag set
                 SystemCalls.parkNanos(this, restNanos);
             }
+            warnOfWaiting();
+        }
+
+        /** Names the commits that this thread leaves behind. It cannot know whether another keeper stands by. */
+        private void warnOfWaiting() {
+            Set<String> adopted = adopted();
+            List<Entry> last = Objects.requireNonNullElse(seen, List.of());
+            try {
+                last = hasKeptAll || !adopted.isEmpty() ? records.read() : List.of();
+            } catch (RuntimeException e) {
+                LOG.debug("The deadlines cannot be read at the end", e);
+            }
+            last.stream()
+                    .filter(entry -> DeadlineRecords.isUndecided(entry)
+                            && (hasKeptAll || adopted.contains(entry.getTransaction())))
+                    .forEach(entry -> LOG.warn(
+                            "This process stops while commit {} on branch {} waits for a confirmation; only a running server or reconciler, or revtree unconfirmed, takes it back",
+                            DeadlineRecords.id(entry.getCommit()),
+                            entry.getBranch()));
+        }
+
+        /** Reports the kept deadlines that have ended since the last round, whichever process has ended them. */
+        private void reportEnded(Round round) {
+            List<Entry> before = seen;
+            Set<String> adopted = adopted();
+            Set<String> old = Round.transactions((before == null ? round.all() : before)
+                    .stream().filter(DeadlineRecords::hasEnded).toList());
+            seen = round.all();
+            round.all().stream()
+                    .filter(entry -> DeadlineRecords.hasEnded(entry) && keeps(entry))
+                    .filter(entry -> !old.contains(entry.getTransaction()) || adopted.contains(entry.getTransaction()))
+                    .forEach(endings::report);
         }
 
         /** Returns the time until the next round. */
@@ -189,6 +243,7 @@ final class Keeper {
             Round round = Round.read(repository, records);
             long now = round.beganNanos();
             countdowns.looked(round);
+            reportEnded(round);
 
             boolean retries = now - retriedNanos >= RETRY_NANOS;
             retriedNanos = retries ? now : retriedNanos;
@@ -197,10 +252,6 @@ final class Keeper {
                     round,
                     entry -> keeps(entry) && (retries || entry.getProblem().isEmpty()),
                     faults);
-            ended.stream()
-                    .filter(entry -> entry.getState() == Entry.State.TAKEN_BACK)
-                    .forEach(entry -> LOG.info(
-                            "Commit {} was taken back: {}", DeadlineRecords.id(entry.getCommit()), entry.getReason()));
             faults.stream().findFirst().ifPresent(this::log);
 
             boolean hasChanged = !round.all().equals(releasedFor)
@@ -213,7 +264,7 @@ final class Keeper {
             }
             forgetEnded(round);
             hasWarned &= !faults.isEmpty()
-                    || round.landed().stream()
+                    || round.waiting().stream()
                             .anyMatch(entry -> !entry.getProblem().isEmpty());
             return round.landed().stream()
                     .filter(entry -> entry.getState() == Entry.State.WAITING && keeps(entry) && faults.isEmpty())

@@ -1,5 +1,6 @@
 package io.revtree.deadline;
 
+import io.revtree.CorruptObjectException;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.UnreadableTreeException;
@@ -20,11 +21,14 @@ import io.revtree.repository.Schemas;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records each commit with a deadline before it goes out, and hands it to the keeper. Thread-safe. */
@@ -104,13 +108,48 @@ final class Recorder implements DeadlineGuard {
     @Override
     public List<CommitObject> waitingMerges(Branch branch, BranchHead head, CommitObject merged) {
         Commits commits = repository.commits().with(branch.unpublished());
-        return records.read().stream()
-                .filter(entry -> entry.getState() == Entry.State.WAITING || entry.getState() == Entry.State.TAKING_BACK)
+        return undecided(branch, commits, head.commit())
                 .filter(entry -> !entry.getMerged().isEmpty()
-                        && Whereabouts.has(commits, head.commit(), entry)
                         && commits.descendsFrom(merged, commits.read(DeadlineRecords.id(entry.getMerged()))))
                 .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
                 .toList();
+    }
+
+    @Override
+    public List<CommitObject> undecided(Branch branch, CommitObject head) {
+        Commits commits = repository.commits().with(branch.unpublished());
+        return undecided(branch, commits, head)
+                .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
+                .toList();
+    }
+
+    private Stream<Entry> undecided(Branch branch, Commits commits, CommitObject head) {
+        return records.read().stream().filter(DeadlineRecords::isUndecided).filter(entry -> {
+            try {
+                return Whereabouts.has(commits, head, entry);
+            } catch (CorruptObjectException e) {
+                if (entry.getBranch().equals(branch.name())) {
+                    throw e;
+                }
+                return false; // damage on another branch stops no work on this one
+            }
+        });
+    }
+
+    @Override
+    public NavigableMap<Long, Long> rollbacks(String branch, CommitObject head) {
+        NavigableMap<Long, Long> rollbacks = new TreeMap<>();
+        for (Entry entry : records.read()) {
+            boolean isTakenBack = entry.getState() == Entry.State.TAKEN_BACK;
+            boolean isOpen =
+                    DeadlineRecords.isUndecided(entry) || (isTakenBack && entry.getResultSequence() > head.sequence());
+            if (entry.getBranch().equals(branch)
+                    && (isOpen || (isTakenBack && !rollbacks.isEmpty()))
+                    && Whereabouts.has(repository.commits(), head, entry)) {
+                rollbacks.put(entry.getSequence(), isOpen ? UNDECIDED : entry.getResultSequence());
+            }
+        }
+        return rollbacks;
     }
 
     /** An attempt that is recorded anew on each head. */

@@ -3,6 +3,7 @@ package io.revtree.deadline;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.deadline.DeadlineProtos.Entry;
@@ -35,6 +36,7 @@ final class Requests implements Confirmations {
     private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{" + RefName.ID_DIGITS_MIN + ",64}");
     private static final int LISTED_MAX = 10;
+    private static final int TAKEN_BACK_MAX = 5;
 
     private final Repository repository;
     private final DeadlineRecords records;
@@ -66,15 +68,28 @@ final class Requests implements Confirmations {
         repository.checkOpen();
         return !records.holdsAny()
                 ? List.of()
-                : visible(round().landed()).stream()
+                : visible(round().waiting()).stream()
                         .map(this::status)
                         .sorted(Comparator.comparing(DeadlineStatus::deadline))
                         .toList();
     }
 
     @Override
+    public List<DeadlineStatus> takenBack() {
+        repository.checkOpen();
+        long oldest = repository.now() - TimeUnit.DAYS.toMicros(1);
+        return records.read().stream()
+                .filter(entry -> entry.getState() == State.TAKEN_BACK && entry.getTime() + entry.getWithin() >= oldest)
+                .sorted(Comparator.comparingLong(Entry::getEnded).reversed())
+                .filter(entry -> !visible(List.of(entry)).isEmpty())
+                .limit(TAKEN_BACK_MAX)
+                .map(this::status)
+                .toList();
+    }
+
+    @Override
     public DeadlineStatus status(@Nullable String revision) {
-        return status(find(revision));
+        return status(find(round(), revision));
     }
 
     @Override
@@ -176,9 +191,21 @@ final class Requests implements Confirmations {
         return round;
     }
 
+    /** Returns a record to decide on. */
     private Entry find(@Nullable String revision) {
         Round round = round();
-        List<Entry> landed = visible(round.landed());
+        Entry entry = find(round, revision);
+        if (round.unreadable().contains(entry)) {
+            throw new DeadlineException(
+                    FaultKind.DAMAGED,
+                    "commit " + id(entry) + " cannot be decided: "
+                            + status(entry).problem());
+        }
+        return entry;
+    }
+
+    private Entry find(Round round, @Nullable String revision) {
+        List<Entry> landed = visible(round.waiting());
         if (revision == null) {
             List<Entry> mine = landed.stream()
                     .filter(entry -> entry.getAuthor().equals(caller))
@@ -220,11 +247,15 @@ final class Requests implements Confirmations {
                         .toList();
     }
 
-    /** Returns the commit of a record as the caller sees it; null if it is gone, or if its whole change is hidden. */
+    /** Returns the commit of a record as the caller sees it; null if it is gone or damaged, or if its whole change is hidden. */
     private @Nullable Commit shown(Entry entry) {
-        CommitObject commit = repository.commits().find(DeadlineRecords.id(entry.getCommit()));
-        Commit shown = commit == null ? null : visible.of(repository, commit);
-        return shown == null || shown.equals(shown.withPlaceOnly()) ? null : shown;
+        try {
+            CommitObject commit = repository.commits().find(DeadlineRecords.id(entry.getCommit()));
+            Commit shown = commit == null ? null : visible.of(repository, commit);
+            return shown == null || shown.equals(shown.withPlaceOnly()) ? null : shown;
+        } catch (CorruptObjectException e) {
+            return null;
+        }
     }
 
     private String subject(Entry entry) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One look at all records, sorted by the place of their commits. Each list has the oldest commit first, so that commits which are taken
@@ -16,20 +17,35 @@ import java.util.stream.Collectors;
  * @param all all records
  * @param landed the open records whose commits are on their branches
  * @param lapsed the open records whose commits never will be
+ * @param unreadable the open records whose commits or branches cannot be read, each with that problem
  */
-record Round(long beganNanos, List<Entry> all, List<Entry> landed, List<Entry> lapsed) {
+record Round(long beganNanos, List<Entry> all, List<Entry> landed, List<Entry> lapsed, List<Entry> unreadable) {
     static Round read(Repository repository, DeadlineRecords records) {
         long began = SystemCalls.nanoTime();
         List<Entry> all = records.read();
-        Round round = new Round(began, all, new ArrayList<>(), new ArrayList<>());
+        Round round = new Round(began, all, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Whereabouts whereabouts = new Whereabouts(repository);
         for (Entry entry : round.open()) {
-            Whereabouts.Place place = whereabouts.of(entry);
-            if (place != Whereabouts.Place.ABSENT) {
-                (place == Whereabouts.Place.LANDED ? round.landed : round.lapsed).add(entry);
+            try {
+                Whereabouts.Place place = whereabouts.of(entry);
+                if (place != Whereabouts.Place.ABSENT) {
+                    (place == Whereabouts.Place.LANDED ? round.landed : round.lapsed).add(entry);
+                }
+            } catch (RuntimeException e) {
+                if (Settler.isPassing(e)) {
+                    throw e;
+                }
+                round.unreadable.add(entry.toBuilder()
+                        .setProblem("branch '" + entry.getBranch() + "' cannot be read: " + e.getMessage())
+                        .build());
             }
         }
         return round;
+    }
+
+    /** Returns the open records whose commits are on their branches, or may be. */
+    List<Entry> waiting() {
+        return Stream.concat(landed.stream(), unreadable.stream()).toList();
     }
 
     List<Entry> open() {

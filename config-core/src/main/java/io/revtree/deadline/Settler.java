@@ -1,6 +1,5 @@
 package io.revtree.deadline;
 
-import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.TransactionId;
@@ -44,6 +43,7 @@ final class Settler {
     private final Branches branches;
     private final Ledgers ledgers;
     private final TakeBackListener listener;
+    private final Endings endings;
 
     Settler(
             Repository repository,
@@ -51,13 +51,15 @@ final class Settler {
             Countdowns countdowns,
             Branches branches,
             Ledgers ledgers,
-            TakeBackListener listener) {
+            TakeBackListener listener,
+            Endings endings) {
         this.repository = repository;
         this.records = records;
         this.countdowns = countdowns;
         this.branches = branches;
         this.ledgers = ledgers;
         this.listener = listener;
+        this.endings = endings;
     }
 
     /** Decides that a commit stays, if it waits, or if its way back has failed and none can land any more. */
@@ -237,13 +239,7 @@ final class Settler {
             return next;
         });
         if (ends.get() && after != null) {
-            repository
-                    .settings()
-                    .observer()
-                    .deadlineEnded(
-                            after.getBranch(),
-                            new CommitId(DeadlineRecords.id(after.getCommit())),
-                            after.getState() == State.CONFIRMED);
+            endings.report(after);
         }
         return after;
     }

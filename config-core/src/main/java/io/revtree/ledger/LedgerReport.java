@@ -2,8 +2,10 @@ package io.revtree.ledger;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.commit.DeadlineGuard;
 import io.revtree.history.CommitObject;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
@@ -21,8 +23,10 @@ import io.revtree.tree.NodeSet;
 import io.revtree.tree.SetState;
 import io.revtree.tree.Tree;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -169,7 +173,11 @@ final class LedgerReport {
      *
      * @param isShown whether the caller may know that a commit was taken back
      */
-    List<Arrival> arrivals(Repository repository, List<CommitObject> commits, Predicate<CommitObject> isShown) {
+    List<Arrival> arrivals(
+            Repository repository,
+            List<CommitObject> commits,
+            Predicate<CommitObject> isShown,
+            DeadlineGuard deadlines) {
         CommitObject newest = head().commit();
         Timeline timeline = new Timeline(repository, head());
         Totals sums = totals();
@@ -179,6 +187,7 @@ final class LedgerReport {
                 .toList();
         Map<Long, CommitObject> rollbacks = timeline.rollbacksAfter(
                 own.stream().mapToLong(CommitObject::sequence).min().orElse(newest.sequence()));
+        NavigableMap<Long, Long> undecided = rollbacks(deadlines);
         return commits.stream()
                 .map(commit -> {
                     long at = timeline.arrivalOf(commit);
@@ -187,7 +196,10 @@ final class LedgerReport {
                             new CommitId(commit.id()),
                             at >= 0,
                             at >= 0 ? sums.targets : 0,
-                            sums.due.stream().filter(since -> since <= at).count(),
+                            sums.due.stream().filter(since -> since <= at).count()
+                                    + covered(repository, at, undecided)
+                                            .waiting(records)
+                                            .size(),
                             sums.failing.stream().filter(since -> since <= at).count(),
                             rollback != null && isShown.test(commit) ? new CommitId(rollback.id()) : null);
                 })
@@ -195,7 +207,7 @@ final class LedgerReport {
     }
 
     /** Returns the state of the targets that a commit made due. */
-    Progress progress(Repository repository, CommitObject commit) {
+    Progress progress(Repository repository, CommitObject commit, DeadlineGuard deadlines) {
         if (head == null || !repository.commits().isFirstParentAncestor(commit, head.commit())) {
             return Progress.UNKNOWN;
         }
@@ -208,7 +220,19 @@ final class LedgerReport {
             known = progress(step);
             progress.put(commit.id(), known);
         }
-        return known;
+        return covered(repository, commit.sequence(), rollbacks(deadlines)).limit(known, records);
+    }
+
+    private NavigableMap<Long, Long> rollbacks(DeadlineGuard deadlines) {
+        try {
+            return deadlines.rollbacks(records.header().getBranch(), head().commit());
+        } catch (CorruptObjectException e) {
+            return Collections.emptyNavigableMap(); // damaged deadlines confirm nothing, and take nothing back
+        }
+    }
+
+    private CoveredTargets covered(Repository repository, long sequence, NavigableMap<Long, Long> rollbacks) {
+        return new CoveredTargets(repository, records, new Timeline(repository, head()), sequence, rollbacks);
     }
 
     private Progress progress(Step step) {

@@ -137,7 +137,7 @@ public final class Ledgers implements Reconcilers {
      */
     public Progress progress(String name, CommitObject commit) {
         try {
-            return reader(name).ask((report, holder) -> report.progress(repository, commit));
+            return reader(name).ask((report, holder) -> report.progress(repository, commit, branches.deadlines()));
         } catch (ReconcilerException e) {
             return Progress.UNKNOWN;
         }
@@ -227,7 +227,8 @@ public final class Ledgers implements Reconcilers {
         LedgerReader reader = reader(name);
         // They are resolved first, so that the head of the report is not older.
         List<CommitObject> commits = revisions.stream().map(repository::find).toList();
-        return reader.ask((report, holder) -> shown(report).arrivals(repository, commits, this::isShown));
+        return reader.ask(
+                (report, holder) -> shown(report).arrivals(repository, commits, this::isShown, branches.deadlines()));
     }
 
     /** Returns whether the caller sees any of a commit's change. */

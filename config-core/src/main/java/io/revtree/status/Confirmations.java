@@ -23,6 +23,15 @@ public interface Confirmations {
     List<DeadlineStatus> unconfirmed();
 
     /**
+     * Returns the latest rollbacks, for people who have missed them.
+     *
+     * @return at most five commits that were taken back and whose deadlines are less than a day old, the latest rollback first
+     */
+    default List<DeadlineStatus> takenBack() {
+        return List.of();
+    }
+
+    /**
      * Returns the state of one commit, and changes nothing.
      *
      * @param revision the commit, or null

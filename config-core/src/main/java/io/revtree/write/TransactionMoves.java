@@ -2,17 +2,23 @@ package io.revtree.write;
 
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
+import io.revtree.DeadlineException;
+import io.revtree.DuplicateKeyException;
+import io.revtree.FaultKind;
 import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
+import io.revtree.history.CommitObject;
 import io.revtree.repository.Repository;
 import io.revtree.rules.Move;
 import io.revtree.rules.RuledState;
 import io.revtree.secrets.EditSealer;
 import io.revtree.store.BlobId;
+import io.revtree.tree.ChangedFields;
 import io.revtree.tree.FieldFilter;
 import io.revtree.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of keys in one transaction. A merge sees them as removals and additions, and would miss some conflicts. */
@@ -33,11 +39,45 @@ public final class TransactionMoves {
         Move move = ruled(tree).moving(from, to);
         Tree before = tree.seal();
         Tree after = move.applyTo(before);
+        refuseWaiting(from, to, before, after);
         if (filter instanceof EditSealer sealer) {
             after = sealer.moved(before, after.seal());
         }
         vacated.addAll(move.vacated());
         return after;
+    }
+
+    /** Refuses to carry off a value whose commit can be taken back, since a rollback does not follow moves. */
+    private void refuseWaiting(ConfigPath from, ConfigPath to, Tree before, Tree after) {
+        List<CommitObject> undecided =
+                branch.deadlines().undecided(branch, branch.head().commit());
+        if (undecided.isEmpty()) {
+            return;
+        }
+        ChangedFields moved = new ChangedFields(before, after.seal());
+        for (CommitObject waiting : undecided) {
+            Tree without = repository.ancestor(
+                    Objects.requireNonNull(repository.commits().parent(waiting)), before);
+            ChangedFields changed = new ChangedFields(without, repository.ancestor(waiting, before));
+            if (changed.overlaps(moved) || wouldMove(without, from, to, changed)) {
+                throw new DeadlineException(
+                        FaultKind.CONFLICT,
+                        from + " cannot be moved while commit " + waiting.id()
+                                + " waits for a confirmation, because that commit has changed what would move; confirm it or take it back first");
+            }
+        }
+    }
+
+    /** Returns whether a rollback would bring back a child of the moved node, or a reference to it, under the old key. */
+    private boolean wouldMove(Tree without, ConfigPath from, ConfigPath to, ChangedFields changed) {
+        RuledState old = ruled(without);
+        try {
+            return old.has(from)
+                    && changed.overlaps(new ChangedFields(
+                            without, old.moving(from, to).applyTo(without).seal()));
+        } catch (DuplicateKeyException e) {
+            return true;
+        }
     }
 
     /**
