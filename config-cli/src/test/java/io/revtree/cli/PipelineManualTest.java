@@ -223,4 +223,15 @@ class PipelineManualTest {
         run("apply", 1);
         assertThat(vlan("/devices/a")).isEqualTo(99);
     }
+
+    @Test
+    void aRepeatedJobFailsWithTheCommitOfTheFirstOne() throws IOException {
+        revtree.file("config/devices/a.yaml", "vlan: 2");
+        assertThat(revtree.run("apply", folder(), "--confirm-within", "1h").code())
+                .isZero();
+
+        run("apply", script -> script.replace("for commit in", "revtree rollback; for commit in"), 1);
+
+        assertThat(runner.resolve("log")).content().contains("nothing changed", "relies on commit");
+    }
 }

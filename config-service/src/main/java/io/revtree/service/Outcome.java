@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param result the node that {@link WriteOptions#result()} names, as a dry run would leave it; null if it would be absent
  * @param deadline the state of the commit's {@link WriteOptions#deadline() deadline}; null if the commit does not wait for a confirmation
  * @param proposal the proposal that the write has opened or landed; null for other writes
+ * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write
  */
 public record Outcome(
         Kind kind,
@@ -37,11 +38,12 @@ public record Outcome(
         @Nullable Commit undone,
         @Nullable Message result,
         @Nullable DeadlineStatus deadline,
-        @Nullable Proposal proposal) {
+        @Nullable Proposal proposal,
+        List<DeadlineStatus> reliesOn) {
 
     /** The outcome of a write that had nothing to change. */
-    public static final Outcome UNCHANGED =
-            new Outcome(Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null, null, null);
+    public static final Outcome UNCHANGED = new Outcome(
+            Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null, null, null, List.of());
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -55,7 +57,8 @@ public record Outcome(
 
     /** Returns the outcome of a write that has moved its branch. */
     public static Outcome committed(Commit commit, FirstChanges changes) {
-        return new Outcome(Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null, null, null);
+        return new Outcome(
+                Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null, null, null, List.of());
     }
 
     /** Returns the outcome of a dry run, with at most so many of its changes. */
@@ -71,7 +74,8 @@ public record Outcome(
                 null,
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** Returns this outcome as that of an undo. */
@@ -87,7 +91,8 @@ public record Outcome(
                 takenBack,
                 result,
                 deadline,
-                proposal);
+                proposal,
+                reliesOn);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
@@ -103,7 +108,8 @@ public record Outcome(
                 undone,
                 node,
                 deadline,
-                proposal);
+                proposal,
+                reliesOn);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
@@ -119,7 +125,8 @@ public record Outcome(
                 undone,
                 result,
                 status,
-                proposal);
+                proposal,
+                reliesOn);
     }
 
     /** Returns this outcome with the proposal that it belongs to. */
@@ -135,6 +142,24 @@ public record Outcome(
                 undone,
                 result,
                 deadline,
-                opened);
+                opened,
+                reliesOn);
+    }
+
+    /** Returns this outcome with the waiting commits that it relies on. */
+    public Outcome relyingOn(List<DeadlineStatus> waiting) {
+        return new Outcome(
+                kind,
+                commit,
+                changes,
+                conflicts,
+                violations,
+                violationCount,
+                changeId,
+                undone,
+                result,
+                deadline,
+                proposal,
+                waiting);
     }
 }

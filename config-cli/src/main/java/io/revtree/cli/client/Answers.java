@@ -252,6 +252,7 @@ record Answers(Schemas schemas) {
                         : null,
                 answer.has("proposal")
                         ? RemoteProposals.read(member(answer, "proposal").getAsJsonObject())
-                        : null);
+                        : null,
+                answer.has("relies_on") ? list(answer, "relies_on", RemoteConfirmations::read) : List.of());
     }
 }

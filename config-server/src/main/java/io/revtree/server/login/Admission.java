@@ -6,6 +6,7 @@ import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Permit;
+import io.revtree.status.DeadlineStatus;
 import java.util.function.Predicate;
 
 /**
@@ -15,8 +16,14 @@ import java.util.function.Predicate;
  * @param permit the caller's rights when the request came
  * @param tree the tree under that permit, and the only one that a request may use
  * @param mayManageBranch returns whether the caller may create and delete the branch of a name
+ * @param mayDecide whether the caller may confirm a waiting commit, or take it back
  */
-public record Admission(Caller caller, Permit permit, TreeService tree, Predicate<String> mayManageBranch) {
+public record Admission(
+        Caller caller,
+        Permit permit,
+        TreeService tree,
+        Predicate<String> mayManageBranch,
+        Predicate<DeadlineStatus> mayDecide) {
 
     /** Refuses a caller who may reveal no secret at all. The service judges the path. */
     public void requireMayReveal() {

@@ -31,6 +31,11 @@ public final class Admissions {
             audit.loginIfNew(request, caller);
         }
         Permit permit = access.permit(caller.identity(), audit.of(request, caller));
-        return new Admission(caller, permit, service.as(permit), branch -> service.mayManageBranch(permit, branch));
+        return new Admission(
+                caller,
+                permit,
+                service.as(permit),
+                branch -> service.mayManageBranch(permit, branch),
+                waiting -> service.mayDecide(permit, waiting));
     }
 }

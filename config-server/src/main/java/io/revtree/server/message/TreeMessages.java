@@ -81,6 +81,7 @@ public final class TreeMessages {
         if (deadline != null) {
             result.setDeadline(deadline(deadline));
         }
+        outcome.reliesOn().forEach(waiting -> result.addReliesOn(deadline(waiting)));
         Proposal proposal = outcome.proposal();
         if (proposal != null) {
             result.setProposal(ProposalMessages.proposal(proposal));

@@ -8,6 +8,8 @@ import io.revtree.service.json.DeadlineJson;
 import io.revtree.status.DeadlineStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The commits that wait for a confirmation: their list and their states, and confirm, extend and rollback. */
@@ -18,7 +20,17 @@ final class DeadlinesResource {
     static Reply list(Call call) {
         call.parameters().refuseOthers();
         List<DeadlineStatus> all = call.tree().confirmations().unconfirmed();
-        return Reply.json(out -> DeadlineJson.list(out, all));
+        Set<DeadlineStatus> decidable =
+                all.stream().filter(call.admission().mayDecide()).collect(Collectors.toSet());
+        List<DeadlineStatus> takenBack = call.tree().confirmations().takenBack();
+        return Reply.object(out -> {
+            out.name("items").beginArray();
+            for (DeadlineStatus status : all) {
+                DeadlineJson.members(out.beginObject(), status);
+                out.name("may_decide").value(decidable.contains(status)).endObject();
+            }
+            DeadlineJson.array(out.endArray().name("taken_back"), takenBack);
+        });
     }
 
     static Reply status(Call call) {

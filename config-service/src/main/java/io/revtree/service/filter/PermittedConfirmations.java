@@ -1,6 +1,7 @@
 package io.revtree.service.filter;
 
 import io.revtree.ConfigRoot;
+import io.revtree.CorruptObjectException;
 import io.revtree.Region;
 import io.revtree.service.access.Permit;
 import io.revtree.status.Confirmations;
@@ -28,6 +29,25 @@ public final class PermittedConfirmations implements Confirmations {
     }
 
     @Override
+    public List<DeadlineStatus> takenBack() {
+        return readable.takenBack();
+    }
+
+    /** Returns whether the caller may confirm a waiting commit, or take it back. Nobody may while the commit is damaged. */
+    public boolean mayDecide(DeadlineStatus waiting) {
+        try {
+            return writesAllOf(waiting);
+        } catch (CorruptObjectException e) {
+            return false;
+        }
+    }
+
+    private boolean writesAllOf(DeadlineStatus waiting) {
+        String id = waiting.commit().toString();
+        return root.diff(id + "~1", id).firstChange(Region.ALL, permit.writable(waiting.branch())) == null;
+    }
+
+    @Override
     public DeadlineStatus status(@Nullable String revision) {
         return readable.status(revision);
     }
@@ -51,8 +71,7 @@ public final class PermittedConfirmations implements Confirmations {
     private String decidable(@Nullable String revision, String action) {
         DeadlineStatus status = status(revision);
         String id = status.commit().toString();
-        if (!status.hasEnded()
-                && root.diff(id + "~1", id).firstChange(Region.ALL, permit.writable(status.branch())) != null) {
+        if (!status.hasEnded() && !writesAllOf(status)) {
             throw permit.refusal(action + " commit " + id + ", which needs the right to write all that it changed");
         }
         return id;

@@ -21,7 +21,18 @@ public final class DeadlineJson {
      * @throws IOException if the writer fails
      */
     public static void status(JsonWriter out, DeadlineStatus status) throws IOException {
-        out.beginObject();
+        members(out.beginObject(), status);
+        out.endObject();
+    }
+
+    /**
+     * Writes the members of {@link #status}.
+     *
+     * @param out the writer, in an object
+     * @param status the state
+     * @throws IOException if the writer fails
+     */
+    public static void members(JsonWriter out, DeadlineStatus status) throws IOException {
         text(out, "commit", status.commit());
         text(out, "branch", status.branch());
         text(out, "author", status.author());
@@ -35,7 +46,6 @@ public final class DeadlineJson {
         text(out, "reason", status.reason());
         text(out, "result", status.result());
         text(out, "problem", status.problem());
-        out.endObject();
     }
 
     /**
@@ -46,11 +56,23 @@ public final class DeadlineJson {
      * @throws IOException if the writer fails
      */
     public static void list(JsonWriter out, List<DeadlineStatus> all) throws IOException {
-        out.beginObject().name("items").beginArray();
+        array(out.beginObject().name("items"), all);
+        out.endObject();
+    }
+
+    /**
+     * Writes the states of commits as an array.
+     *
+     * @param out the writer, before a value
+     * @param all the states
+     * @throws IOException if the writer fails
+     */
+    public static void array(JsonWriter out, List<DeadlineStatus> all) throws IOException {
+        out.beginArray();
         for (DeadlineStatus status : all) {
             status(out, status);
         }
-        out.endArray().endObject();
+        out.endArray();
     }
 
     private static void text(JsonWriter out, String name, @Nullable Object value) throws IOException {

@@ -133,6 +133,9 @@ public final class TreeJson {
         if (deadline != null) {
             DeadlineJson.status(out.name("deadline"), deadline);
         }
+        if (!outcome.reliesOn().isEmpty()) {
+            DeadlineJson.array(out.name("relies_on"), outcome.reliesOn());
+        }
         Proposal proposal = outcome.proposal();
         if (proposal != null) {
             ProposalJson.proposal(out.name("proposal"), proposal);

@@ -181,7 +181,8 @@ record ProposalView(
     /** Returns differences as a dry run without a change id. */
     static Outcome changes(ConfigDiff shown, int changesMax) {
         FirstChanges first = new FirstChanges(shown.changes(changesMax), shown.count());
-        return new Outcome(Outcome.Kind.PREVIEWED, null, first, List.of(), List.of(), 0, null, null, null, null, null);
+        return new Outcome(
+                Outcome.Kind.PREVIEWED, null, first, List.of(), List.of(), 0, null, null, null, null, null, List.of());
     }
 
     static Review.Approval approval(Approval given, @Nullable String whyVoid) {

@@ -121,7 +121,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
         return results.of(() -> {
             PreparedApply apply = new Deciding(root, target, options.choices(), results)
                     .merging(decide -> target.prepareApply(folder, how, decide, progress));
-            return new FolderOutcome(end(apply, options), apply.report());
+            return new FolderOutcome(
+                    reliance(target).ofFolder(end(apply, options), folder.patterns(), apply.report()), apply.report());
         });
     }
 
@@ -180,7 +181,16 @@ final class BranchHead extends SnapshotState implements TreeHead {
         NamedPlaces named = new NamedPlaces(filter, snapshot, this::schemaOf);
         named.check(write);
         ConfigBranch target = target(rights, named.mayUseKey(write), options);
-        return results.of(() -> write(target, write, options));
+        return results.of(() -> reliance(target).of(write(target, write, options), write, this::editRun));
+    }
+
+    private Reliance reliance(ConfigBranch target) {
+        return new Reliance(root, filter, target, snapshot);
+    }
+
+    private EditRun editRun(Write.Edits edits) {
+        return new EditRun(
+                edits, snapshot, this::schemaOf, codec, filter.permit().readable());
     }
 
     private CommitOptions guard(WriteOptions options) {
@@ -200,17 +210,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
     private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
         Deciding choices = new Deciding(root, target, options.choices(), results);
         if (write instanceof Write.Edits edits) {
-            return edit(
-                    target,
-                    edits.base(),
-                    new EditRun(
-                            edits,
-                            snapshot,
-                            this::schemaOf,
-                            codec,
-                            filter.permit().readable()),
-                    choices,
-                    options);
+            return edit(target, edits.base(), editRun(edits), choices, options);
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.

@@ -37,6 +37,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.review.RootProposals;
 import io.revtree.status.Confirmations;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.SortedMap;
@@ -95,6 +96,13 @@ public final class RootService implements TreeService {
         } catch (RequestException e) {
             return false;
         }
+    }
+
+    /** Returns whether a caller may confirm a waiting commit, or take it back. */
+    public boolean mayDecide(Permit caller, DeadlineStatus waiting) {
+        return caller.isByRules()
+                ? new PermittedConfirmations(root, caller).mayDecide(waiting)
+                : caller.writesAnywhere();
     }
 
     @Override
