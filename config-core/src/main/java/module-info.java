@@ -37,6 +37,9 @@ module io.revtree {
             io.revtree.server;
     exports io.revtree.thread to
             io.revtree.reconciler;
+    exports io.revtree.memory to
+            io.revtree.server,
+            io.revtree.service;
     exports io.revtree.json to
             io.revtree.server,
             io.revtree.service,

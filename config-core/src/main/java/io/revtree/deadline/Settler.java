@@ -16,6 +16,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
 import io.revtree.ledger.Ledgers;
 import io.revtree.ledger.Progress;
+import io.revtree.memory.WorkMemory;
 import io.revtree.repository.Repository;
 import io.revtree.status.Deadline;
 import io.revtree.store.StoreException;
@@ -150,7 +151,8 @@ final class Settler {
             }
             CommitObject target = commit(entry);
             back = new TakeBack(repository, records, branches.open(entry.getBranch()), entry, target);
-            CommitObject result = back.run();
+            // A rollback is never refused for the memory of the request that asks for it.
+            CommitObject result = WorkMemory.call(null, back::run);
             if (result == null) {
                 return decide(
                         entry,
