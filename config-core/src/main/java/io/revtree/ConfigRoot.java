@@ -669,6 +669,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         proposals.beforePrune();
         Housekeeping housekeeping = housekeeping();
         parts.deadlines().releaseHistory();
+        parts.ledgers().followAll();
         return housekeeping.prune(retention, progress);
     }
 

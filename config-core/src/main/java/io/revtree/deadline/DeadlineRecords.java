@@ -102,6 +102,13 @@ final class DeadlineRecords {
         }
     }
 
+    /** Returns the merged commits by the commits that have brought them. */
+    Map<BlobId, BlobId> merges() {
+        return read().stream()
+                .filter(entry -> !entry.getMerged().isEmpty())
+                .collect(Collectors.toMap(entry -> id(entry.getCommit()), entry -> id(entry.getMerged())));
+    }
+
     /** Writes the record of a commit that is about to go out, in place of that of its previous attempt. */
     void put(Entry entry) {
         Tree unused = side().commit(tree -> {

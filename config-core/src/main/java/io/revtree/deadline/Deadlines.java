@@ -36,6 +36,7 @@ public final class Deadlines {
         Endings endings = new Endings(repository.settings().observer());
         this.settler = new Settler(repository, records, countdowns, branches, ledgers, listener, endings);
         this.keeper = new Keeper(repository, records, countdowns, settler, endings);
+        ledgers.traceThrough(records::merges);
         branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));
     }
 
