@@ -1,5 +1,7 @@
 package io.revtree;
 
+import io.revtree.gate.SchemaPair;
+import io.revtree.repository.Repository;
 import io.revtree.schema.NodeType;
 import io.revtree.store.BlobId;
 import io.revtree.tree.ChangeSearch;
@@ -13,9 +15,8 @@ import io.revtree.value.ChangeLines;
 import io.revtree.value.LeafDiff;
 import io.revtree.value.ValueTypes;
 import io.revtree.watch.PatternTrie;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,10 +38,21 @@ public final class ConfigDiff {
     /** The full names of the secret fields in the newer state. Only {@link #toString} asks. */
     private final Supplier<Set<String>> secretFields;
 
-    /** Two trees that may be compared later, and the schema of the second. */
-    record Sides(Tree from, Tree to, BlobId schema) {}
+    private final Supplier<SchemaPair> schemas;
 
-    ConfigDiff(Tree from, Tree to, Supplier<Set<String>> secretFields) {
+    /** Two trees that may be compared later, and the schema of the second. */
+    record Sides(Tree from, Tree to, BlobId schema) {
+
+        /** Returns the schemas of both trees, given the commit of the first. */
+        SchemaPair schemas(Repository repository, CommitId first) {
+            return repository
+                    .schemas()
+                    .pair(repository.commits().read(first.blob()).schema(), schema);
+        }
+    }
+
+    ConfigDiff(Tree from, Tree to, Supplier<Set<String>> secretFields, Supplier<SchemaPair> schemas) {
+        this.schemas = schemas;
         this.secretFields = secretFields;
         TreeContext common = TreeDiff.commonContext(from, to);
         this.from = from.in(common);
@@ -55,7 +67,27 @@ public final class ConfigDiff {
      * @return the limited differences
      */
     public ConfigDiff within(Region visible) {
-        return new ConfigDiff(Projection.of(from, visible.set()), Projection.of(to, visible.set()), secretFields);
+        return new ConfigDiff(
+                Projection.of(from, visible.set()), Projection.of(to, visible.set()), secretFields, schemas);
+    }
+
+    /**
+     * Returns the differences between the schemas of the two states. The other methods are about nodes alone.
+     *
+     * @return the changes, beginning with those that weaken a rule or a secret; empty if both states have the same schema
+     */
+    public List<SchemaChange> schemaChanges() {
+        return schemas.get().changes();
+    }
+
+    /**
+     * Returns the nodes that have another key. They are recognised by their content, as reconcilers do it, and stand among the
+     * {@link #changes()} as removals and additions.
+     *
+     * @return the new path by the old path, without the nodes below them; empty if there are more than 50,000 changes
+     */
+    public Map<String, String> moves() {
+        return schemas.get().moves(from, to, count());
     }
 
     /**
@@ -99,7 +131,7 @@ public final class ConfigDiff {
      * @return the changes, each with the node's own fields before and after
      */
     public List<ConfigChange> changes() {
-        return Collections.unmodifiableList(TreeDiff.changes(from, to));
+        return TreeDiff.changes(from, to);
     }
 
     /**
@@ -142,9 +174,7 @@ public final class ConfigDiff {
      * @throws NodeNotFoundException if the schema has no such place
      */
     public List<ConfigChange> changesWithin(String path, int max) {
-        List<ConfigChange> changes = new ArrayList<>();
-        passFirst(canonicalPath(path), max, changes::add);
-        return Collections.unmodifiableList(changes);
+        return TreeDiff.changesWithin(from, to, canonicalPath(path), max);
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.revtree;
 
+import io.revtree.memory.PagedList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,19 +14,43 @@ import org.jspecify.annotations.Nullable;
  * @param violations the violations that would prevent the commit, at most {@value Violations#LISTED_MAX}
  * @param violationCount the number of violations, with those that are not listed
  * @param changeId the id of the change, for {@link CommitOptions#expect}; null if there is no state that could land
+ * @param schemaChanges the changes of the schema, as {@link ConfigDiff#schemaChanges} has them; the change id covers them
+ * @param moves the nodes that get another key, as {@link ConfigDiff#moves} has them; none if there are conflicts
  */
 public record ConfigPreview(
         List<ConfigChange> changes,
         List<Conflict> conflicts,
         List<Violation> violations,
         long violationCount,
-        @Nullable ChangeId changeId) {
+        @Nullable ChangeId changeId,
+        List<SchemaChange> schemaChanges,
+        Map<String, String> moves) {
 
     /** Copies the lists. */
     public ConfigPreview {
-        changes = List.copyOf(changes);
+        changes = PagedList.copyOf(changes);
         conflicts = List.copyOf(conflicts);
         violations = List.copyOf(violations);
+        schemaChanges = List.copyOf(schemaChanges);
+        moves = Map.copyOf(moves);
+    }
+
+    /**
+     * Creates the preview of a commit that keeps the schema and moves no node.
+     *
+     * @param changes the changes against the newest state of the branch
+     * @param conflicts the conflicts that would prevent the commit
+     * @param violations the first violations that would prevent the commit
+     * @param violationCount the number of all violations
+     * @param changeId the id of the change; null if there is no state that could land
+     */
+    public ConfigPreview(
+            List<ConfigChange> changes,
+            List<Conflict> conflicts,
+            List<Violation> violations,
+            long violationCount,
+            @Nullable ChangeId changeId) {
+        this(changes, conflicts, violations, violationCount, changeId, List.of(), Map.of());
     }
 
     /**

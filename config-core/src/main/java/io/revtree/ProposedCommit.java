@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.gate.Candidate;
+import io.revtree.gate.SchemaPair;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
 import java.util.ArrayList;
@@ -14,9 +15,11 @@ import java.util.List;
 public final class ProposedCommit {
 
     private final Candidate candidate;
+    private final SchemaPair schemas;
 
-    ProposedCommit(Candidate candidate) {
+    ProposedCommit(Candidate candidate, SchemaPair schemas) {
         this.candidate = candidate;
+        this.schemas = schemas;
     }
 
     /**
@@ -77,10 +80,10 @@ public final class ProposedCommit {
      * Returns the differences between the two states. {@link ConfigDiff#changes(String)} finds those of a pattern at a
      * cost that follows the change.
      *
-     * @return the differences; none for a commit that only changes the schema, or a merge that brings nothing new
+     * @return the differences; without nodes for a commit that only changes the schema, or a merge that brings nothing new
      */
     public ConfigDiff diff() {
-        return new ConfigDiff(candidate.before(), candidate.after(), candidate::secretFields);
+        return new ConfigDiff(candidate.before(), candidate.after(), candidate::secretFields, () -> schemas);
     }
 
     /**

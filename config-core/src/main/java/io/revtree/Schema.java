@@ -322,13 +322,16 @@ public final class Schema {
      * Returns what another version of this schema changes, for people: one line for each field, message and enum value
      * that is added ({@code +}), removed ({@code -}), renamed or otherwise changed ({@code ~}), also in its options.
      * Deep merges, merge keys, references, unique fields, secrets and the switch of rules change only where the other version
-     * states them, and a key only by {@link Builder#sealWith}. Rules on values are shown as they are written.
+     * states them, and a key only by {@link Builder#sealWith}. Rules on values are shown as they are written. A line ends with a warning if
+     * it {@linkplain SchemaChange#weakens weakens} a rule or a secret.
      *
      * @param newer the other version
      * @return the lines; empty if nothing changes
      */
     public List<String> changesTo(Schema newer) {
-        return tree.changesTo(newer.tree);
+        return tree.changesTo(CombinedSchemas.upgraded(tree, newer.tree)).stream()
+                .map(SchemaChange::toString)
+                .toList();
     }
 
     /**

@@ -105,20 +105,43 @@ class MovedNamesTest {
     }
 
     @Test
-    void neitherAFastForwardNorAMergeMovesAName() {
+    void aMergeTakesANameThatOneSideHasReused() {
         try (ConfigRoot root = create()) {
             root.branch("other", "main");
             upgrade("other", modes("UNSET", "AUTO", "DOWN"));
             upgrade("other", modes("UNSET", "AUTO", "ON", "OFF_TOO"));
 
-            assertThatThrownBy(() -> root.merge("other")).hasMessageContaining(MOVED);
             root.update(
                     "/",
                     DynamicMessage.newBuilder(first.root())
                             .setField(first.root().findFieldByName("note"), "diverged")
                             .build());
-            assertThatThrownBy(() -> root.previewMerge("other")).hasMessageContaining(MOVED);
-            assertThatThrownBy(() -> root.branch("other").merge("main")).hasMessageContaining(MOVED);
+            assertThat(root.branch("other").previewMerge("main").changes()).hasSize(1);
+            root.merge("other");
+            assertThat(numberOfOn(root)).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aNameThatTheTwoSidesGiveToDifferentNumbersIsRefused() {
+        try (ConfigRoot root = create()) {
+            root.branch("other", "main");
+            upgrade("main", modes("UNSET", "ON", "OFF", "AUTO"));
+            upgrade("other", modes("UNSET", "ON", "OFF", "DOWN", "AUTO"));
+
+            assertThatThrownBy(() -> root.merge("other"))
+                    .isInstanceOf(SchemaMismatchException.class)
+                    .hasMessageContaining("AUTO");
+        }
+    }
+
+    private static int numberOfOn(ConfigBranch branch) {
+        return branch.head()
+                .schema()
+                .root()
+                .findFieldByName("mode")
+                .getEnumType()
+                .findValueByName("ON")
+                .getNumber();
     }
 }

@@ -232,8 +232,8 @@ class SecretVersionsTest {
         assertThat(older.changesTo(newer))
                 .containsExactly(
                         "~ field p.Plugin.url = 1: secret is on; was off",
-                        "~ field t.Login.password = 2: secret is off; was on",
-                        "~ message t.Root: sealing_key is %s; was %s"
+                        "~ field t.Login.password = 2: secret is off; was on [may weaken a rule or a secret]",
+                        "~ message t.Root: sealing_key is %s; was %s [may weaken a rule or a secret]"
                                 .formatted(Keyring.idOf("two"), Keyring.idOf("one")));
         assertThat(older.secretChangesTo(older.upgradedTo(newer)))
                 .isEqualTo(new SecretChanges(List.of("p.Plugin.url"), List.of("t.Login.password"), true));

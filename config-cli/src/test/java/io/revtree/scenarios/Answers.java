@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.revtree.SchemaChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,6 +74,7 @@ final class Answers {
     /** Returns the changes, conflicts and violations of an answer or a fault. */
     static List<String> lines(JsonObject answer) {
         return Stream.of(
+                        list(answer, "schema_changes").map(Answers::schemaChange),
                         list(answer, "changes").flatMap(Answers::change),
                         list(answer, "conflicts").map(Answers::conflict),
                         list(answer, "violations").map(Answers::violation))
@@ -80,9 +82,14 @@ final class Answers {
                 .toList();
     }
 
+    private static String schemaChange(JsonObject change) {
+        return new SchemaChange(text(change, "text"), text(change, "weakens").equals("true")).toString();
+    }
+
     static Stream<String> change(JsonObject change) {
         String path = text(change, "path");
         return switch (text(change, "kind")) {
+            case "SCHEMA" -> Stream.of(schemaChange(change.getAsJsonObject("schema")));
             case "ADD" -> Stream.of("+ " + path + " " + change.get("after"));
             case "REMOVE" -> Stream.of("- " + path + " " + change.get("before"));
             case "LIST" -> Stream.of("~ " + path + beforeAndAfter(change, path.substring(path.lastIndexOf('/') + 1)));

@@ -117,7 +117,7 @@ final class GrpcDoor implements Door {
 
     @Override
     public List<String> diff(String from, String to, String path) {
-        return stream("Diff", Map.of("from", from, "to", to, "path", path), to)
+        return stream("Diff", Map.<String, Object>of("from", from, "to", to, "path", path, "schema", true), to)
                 .flatMap(Answers::change)
                 .toList();
     }

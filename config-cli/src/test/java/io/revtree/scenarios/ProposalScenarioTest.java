@@ -70,6 +70,26 @@ class ProposalScenarioTest extends Scenarios {
     }
 
     @Scenario
+    void aChangeOfTheSchemaComesFirstAndVoidsAnApproval() {
+        stage.administer("schema", "--rules");
+        long id = proposeLab();
+        as("ben").approve(id, change(id));
+
+        stage.administer("schema", "--no-rules", "--branch", "lab");
+
+        List<String> lines = door.diff("main", "lab", "/");
+        assertThat(lines).hasSize(2);
+        assertThat(lines.get(0)).endsWith("rules are off; were on [may weaken a rule or a secret]");
+        assertThat(Answers.lines(door.review(id).getAsJsonObject("change"))).isEqualTo(lines);
+        assertThat(approvals(id)).containsExactly("ben (void)");
+        assertRefused(Fault.CONFLICT, () -> as("ben").approve(id, "0".repeat(64)))
+                .isEqualTo(lines);
+        assertThat(door.diff("main", "lab", API)).containsExactly(lines.get(1));
+        assertThat(door.diff("lab", "main", "/").get(0)).endsWith("rules are on; were off");
+        assertThat(Answers.list(door.review(id), "commits")).hasSize(2);
+    }
+
+    @Scenario
     void anEditAfterTheApprovalVoidsIt() {
         long id = proposeLab();
         String seen = change(id);

@@ -7,5 +7,5 @@ import io.revtree.Violations;
 public interface Check {
 
     /** Reports the violations of a commit. */
-    void check(Candidate commit, Violations out);
+    void check(Candidate commit, SchemaPair schemas, Violations out);
 }

@@ -1,6 +1,7 @@
 package io.revtree.gate;
 
 import io.revtree.ChangeId;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.history.CommitInfo;
@@ -77,12 +78,16 @@ public final class Gate {
      */
     public ConfigPreview preview(Candidate commit) {
         Findings findings = findings(commit);
+        List<ConfigChange> changes = secrets.changesWithoutPlain(commit.schemaAfter(), commit.before(), commit.after());
+        SchemaPair schemas = checks.rules().schemasOf(commit);
         return new ConfigPreview(
-                secrets.changesWithoutPlain(commit.schemaAfter(), commit.before(), commit.after()),
+                changes,
                 List.of(),
                 findings.listed(),
                 findings.count(),
-                changeId(commit));
+                changeId(commit),
+                schemas.changes(),
+                schemas.moves(commit.before(), commit.after(), changes.size()));
     }
 
     /** Hashes by the linked schema: the program's may have other names, or lack children that a merge changes. */

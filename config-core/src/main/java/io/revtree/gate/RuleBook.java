@@ -14,6 +14,7 @@ import io.revtree.walk.NodePlace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,12 @@ public final class RuleBook implements SecretRules {
     /** Returns whether a schema has rules, without compiling them. */
     public boolean hasRules(BlobId schema) {
         return schemas.apply(schema).hasRules();
+    }
+
+    /** Returns the schemas of a commit. The first commit counts as keeping its schema. */
+    SchemaPair schemasOf(Candidate commit) {
+        return new SchemaPair(
+                schemas, Objects.requireNonNullElse(commit.schemaBefore(), commit.schemaAfter()), commit.schemaAfter());
     }
 
     /** Returns the rules of a schema; null if it has none. */

@@ -6,7 +6,7 @@ import io.revtree.ConfigException;
 import io.revtree.LimitExceededException;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.history.MergedAuthors;
+import io.revtree.history.CommitObject;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -38,6 +37,9 @@ public final class ProposalRecords {
 
     /** The most approvals that a proposal holds. */
     public static final int APPROVALS_MAX = 32;
+
+    /** The reason of a landed entry whose commit was taken back. Release 0.3 prints it too. */
+    private static final String TAKEN_BACK = "taken back";
 
     private static final int OPEN_MAX = 1_000;
     private static final int OPEN_EACH_MAX = 100;
@@ -73,9 +75,9 @@ public final class ProposalRecords {
         return repository.settings().author();
     }
 
-    /** Returns the authors of the commits that a merge would bring; null if some of them were pruned. */
-    public @Nullable Set<String> authors(CommitId merged, CommitId into) {
-        return MergedAuthors.of(repository.commits(), merged.blob(), into.blob());
+    /** Returns the commits that a merge would bring. */
+    public ProposedCommits commits(CommitId merged, CommitId into) {
+        return ProposedCommits.of(repository.commits(), merged, into);
     }
 
     /** Returns the open and the ended proposals, by rising number. */
@@ -95,10 +97,16 @@ public final class ProposalRecords {
 
     /** Returns the target of the unfinished proposal for which a branch was made; null for other branches. */
     public @Nullable String targetOf(String branch) {
+        Entry owner = ownerOf(branch);
+        return owner == null ? null : owner.getInto();
+    }
+
+    /** Returns the unfinished proposal for which a branch was made; null for other branches. */
+    public @Nullable Entry ownerOf(String branch) {
         String number = branch.startsWith(BRANCHES) ? branch.substring(BRANCHES.length()) : "";
         Entry entry =
                 number.matches("[1-9][0-9]{0,17}") && areSupported() ? entries.find(Long.parseLong(number)) : null;
-        return entry != null && entry.getOwnsBranch() && isUnfinished(entry) ? entry.getInto() : null;
+        return entry != null && entry.getOwnsBranch() && isUnfinished(entry) ? entry : null;
     }
 
     /**
@@ -215,6 +223,30 @@ public final class ProposalRecords {
      */
     public boolean announce(Entry entry, Commit commit, Landing facts) {
         return landings.announce(entry, commit, facts.toBuilder());
+    }
+
+    /**
+     * Records that a commit was taken back, if it has landed a proposal: that is remembered for longer than its deadline. Damaged
+     * records do not stop a rollback.
+     */
+    public static void takenBack(Repository repository, CommitObject commit) {
+        Entries entries = new Entries(repository);
+        try {
+            for (Entry stored : entries.all()) {
+                Entry entry = new Landings(repository, entries).settle(stored);
+                if (entry != null && entry.getCommit().equals(commit.id().toString())) {
+                    Entry unused = entries.change(
+                            entry, old -> old.toBuilder().setReason(TAKEN_BACK).build());
+                }
+            }
+        } catch (ConfigException e) {
+            LOG.warn("the proposals do not record that commit {} was taken back: {}", commit.id(), e.getMessage());
+        }
+    }
+
+    /** Returns whether a proposal has landed with a commit that is recorded as taken back. */
+    public static boolean isTakenBack(Entry entry) {
+        return entry.getState() == Entry.State.LANDED && entry.getReason().equals(TAKEN_BACK);
     }
 
     /** Settles all landings, whose commits a prune could drop. Damaged records do not stop a prune. */

@@ -7,6 +7,7 @@ import static io.revtree.schema.CombinedSchemas.withSecretHoldersOf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.SchemaMismatchException;
+import io.revtree.gate.SchemaPair;
 import io.revtree.object.ObjectBatch;
 import io.revtree.object.ObjectKind;
 import io.revtree.object.ObjectReader;
@@ -19,6 +20,7 @@ import io.revtree.schema.TreeSchema;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +47,7 @@ public final class Schemas {
     private final boolean isOwn;
     private final SchemaCache cache;
     private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
+    private final Set<BlobId> withSameNumbers = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** Schemas that were combined from two others. They may not be in the store yet. */
@@ -90,7 +93,25 @@ public final class Schemas {
      * @throws SchemaMismatchException if the program's schema contradicts that one, with all differences
      */
     public BlobId next(BlobId head) {
-        return isOwn ? withProgram(head) : head;
+        BlobId linked = readable(head);
+        if (!linked.equals(head) && !withSameNumbers.contains(head)) {
+            read(linked).checkKeepsNumbersOf(read(head));
+            withSameNumbers.add(head);
+        }
+        return linked;
+    }
+
+    /**
+     * Checks that the program can read and merge a commit that links a schema. The program may have reused names of that schema.
+     *
+     * @throws SchemaMismatchException if the program's schema contradicts that one
+     */
+    public void checkReadable(BlobId schema) {
+        BlobId unused = readable(schema);
+    }
+
+    private BlobId readable(BlobId schema) {
+        return isOwn ? withProgram(schema) : schema;
     }
 
     /**
@@ -137,9 +158,6 @@ public final class Schemas {
             TreeSchema kept = withSecretHoldersOf(known, program, theirs.hasSecrets());
             List<String> unsealable = SecretComparison.unsealable(program, kept);
             if (unsealable.isEmpty()) {
-                if (kept != known) {
-                    kept.checkKeepsNumbersOf(theirs);
-                }
                 return idOf(withOptionsOf(kept, theirs), theirs, head);
             }
             // Only the program's own types can seal all that it writes.
@@ -149,7 +167,6 @@ public final class Schemas {
                         + "; store a schema that has both first, with revtree schema --schema FILE");
             }
         }
-        program.checkKeepsNumbersOf(theirs);
         return idOf(withOptionsOf(withAnyTypesOf(program, theirs), theirs), program, stored.id());
     }
 
@@ -200,7 +217,7 @@ public final class Schemas {
      */
     @Nullable
     NodeType beyondProgram(BlobId head) {
-        BlobId linked = next(head);
+        BlobId linked = readable(head);
         return linked.equals(stored.id()) ? null : read(linked).root();
     }
 
@@ -213,6 +230,17 @@ public final class Schemas {
      *     one of the owner's options differently
      */
     public BlobId merged(List<BlobId> bases, BlobId ours, BlobId theirs) {
+        BlobId merged = combine(bases, ours, theirs);
+        if (!merged.equals(ours)) {
+            read(merged).checkKeepsNumbersOf(read(ours), read(bases.get(0)), read(theirs));
+        }
+        if (!merged.equals(theirs)) {
+            read(merged).checkKeepsNumbersOf(read(theirs), read(bases.get(0)), read(ours));
+        }
+        return merged;
+    }
+
+    private BlobId combine(List<BlobId> bases, BlobId ours, BlobId theirs) {
         boolean needsProgram = isOwn || !isOrdered(ours, theirs);
         BlobId one = needsProgram ? withProgram(ours) : ours;
         BlobId other = needsProgram ? withProgram(theirs) : theirs;
@@ -236,11 +264,9 @@ public final class Schemas {
             String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
             boolean hasNewerRules = their.hasRules() && ours.equals(base);
             if ("".equals(theirsMisses) && (their.replaces(mine) || hasNewerRules || !"".equals(mineMisses))) {
-                their.checkKeepsNumbersOf(mine);
                 return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
             }
             if ("".equals(mineMisses)) {
-                mine.checkKeepsNumbersOf(their);
                 return idOf(withOptions.apply(withAnyTypesOf(mine, their)), mine, one);
             }
             throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
@@ -270,6 +296,11 @@ public final class Schemas {
         if (!from.equals(to)) {
             read(to).checkKeepsNumbersOf(read(from));
         }
+    }
+
+    /** Returns two schemas that commits link, which are read when they are needed. */
+    public SchemaPair pair(BlobId before, BlobId after) {
+        return new SchemaPair(this::read, before, after);
     }
 
     /** Returns the schema that a commit links. It may not be in any store yet. */

@@ -257,6 +257,20 @@ enum OwnerOption {
         return verbs.formatted(described(place), subject, now, was);
     }
 
+    /** Returns whether another value may weaken a rule or a secret. The types have the declarations of the newer value. */
+    boolean weakens(String was, String now, SchemaTypes types) {
+        if (form == Form.MESSAGE && !now.equals(OFF)) {
+            Message older = types.rules().parse(this, was);
+            Message newer = types.rules().parse(this, now);
+            return older == null || newer == null || RuleStrength.weakens(older, newer);
+        }
+        return switch (this) {
+            case DEEP_MERGE, MERGE_KEY -> false;
+            case LEGACY_DISABLED, LEGACY_IGNORED -> was.equals(OFF);
+            default -> !was.equals(OFF);
+        };
+    }
+
     /** Returns the kind and the name of a place. */
     String described(GenericDescriptor place) {
         String number = place instanceof FieldDescriptor field ? " = " + field.getNumber() : "";

@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.revtree.SchemaChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -338,21 +339,24 @@ public final class OwnerOptions {
         return filter((place, value) -> !others.values.containsKey(place));
     }
 
-    /** Returns a line for each value that the options of a newer version of the types change. */
-    List<String> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
+    /** Returns the values that the options of a newer version of the types change. A rule that was off is never weakened. */
+    List<SchemaChange> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
         OwnerOptions before = canonical(types).carried(types, newerTypes);
         OwnerOptions after = newer.canonical(newerTypes);
-        List<String> lines = new ArrayList<>();
+        List<SchemaChange> changes = new ArrayList<>();
         for (Place place : before.overlaidBy(after).values.keySet()) {
             OwnerOption option = place.option();
             if (!before.get(place).equals(after.get(place))) {
-                lines.add(option.change(
+                String text = option.change(
                         Objects.requireNonNull(place.in(newerTypes)),
                         option.shown(before.get(place), types),
-                        option.shown(after.get(place), newerTypes)));
+                        option.shown(after.get(place), newerTypes));
+                boolean wasInForce = !option.isValueRule() || has(OwnerOption.RULES);
+                changes.add(new SchemaChange(
+                        text, wasInForce && option.weakens(before.get(place), after.get(place), newerTypes)));
             }
         }
-        return lines;
+        return changes;
     }
 
     @Override

@@ -8,8 +8,10 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.MergePolicy;
+import io.revtree.SchemaChange;
 import io.revtree.wire.FieldRole;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,12 +36,20 @@ final class SchemaChanges {
     private final Set<String> compared = new HashSet<>();
     private final Set<String> matchedBefore = new HashSet<>();
     private final Set<String> matchedAfter = new HashSet<>();
-    private final List<String> lines = new ArrayList<>();
-    private final OptionChanges options = new OptionChanges(lines::add);
+    private final List<SchemaChange> lines = new ArrayList<>();
+    private final OptionChanges options = new OptionChanges(this::add);
+
+    /** The declarations of the older version whose rules are in force. */
+    private final Set<GenericDescriptor> ruled;
 
     private SchemaChanges(TreeSchema older, TreeSchema newer) {
         before = SchemaFiles.messages(older.files());
         after = SchemaFiles.messages(newer.files());
+        ruled = older.hasRules() ? older.options.rules().places(older.types).collect(Collectors.toSet()) : Set.of();
+    }
+
+    private void add(String line) {
+        lines.add(new SchemaChange(line, false));
     }
 
     /**
@@ -47,7 +57,7 @@ final class SchemaChanges {
      *
      * @param ownerOptions the lines for the owner's options, which come first
      */
-    static List<String> between(TreeSchema older, TreeSchema newer, List<String> ownerOptions) {
+    static List<SchemaChange> between(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
         SchemaChanges changes = new SchemaChanges(older, newer);
         changes.lines.addAll(ownerOptions);
         changes.messages(older.root().descriptor(), newer.root().descriptor());
@@ -72,11 +82,12 @@ final class SchemaChanges {
      * @param options returns the lines for those of the owner's options that count nevertheless, by the side
      */
     static List<String> missed(
-            TreeSchema base, TreeSchema side, TreeSchema other, Function<TreeSchema, List<String>> options) {
+            TreeSchema base, TreeSchema side, TreeSchema other, Function<TreeSchema, List<SchemaChange>> options) {
         Set<String> made = between(base, other, options.apply(other)).stream()
-                .map(SchemaChanges::essence)
+                .map(change -> essence(change.text()))
                 .collect(Collectors.toSet());
         return between(base, side, options.apply(side)).stream()
+                .map(SchemaChange::text)
                 .filter(line -> !line.matches("(?s)(. file|[+-] message) .*") && !made.contains(essence(line)))
                 .toList();
     }
@@ -103,7 +114,7 @@ final class SchemaChanges {
             }
         }
         if (lines.isEmpty()) {
-            lines.addAll(others);
+            others.forEach(this::add);
         }
     }
 
@@ -114,7 +125,7 @@ final class SchemaChanges {
     private void unmatched(Map<String, DescriptorProto> all, Set<String> matched, String sign) {
         all.forEach((name, message) -> {
             if (!matched.contains(name) && !message.getOptions().getMapEntry()) {
-                lines.add("%s message %s".formatted(sign, name));
+                add("%s message %s".formatted(sign, name));
             }
         });
     }
@@ -127,11 +138,11 @@ final class SchemaChanges {
         matchedAfter.add(newer.getFullName());
         if (!older.getFullName().equals(newer.getFullName())
                 && !newer.getOptions().getMapEntry()) {
-            lines.add("~ message %s: is now %s".formatted(older.getFullName(), newer.getFullName()));
+            add("~ message %s: is now %s".formatted(older.getFullName(), newer.getFullName()));
         }
         String merge = merge(newer, after);
         if (!merge.equals(merge(older, before))) {
-            lines.add("~ message %s: merges as %s; was %s".formatted(newer.getFullName(), merge, merge(older, before)));
+            add("~ message %s: merges as %s; was %s".formatted(newer.getFullName(), merge, merge(older, before)));
         }
         options.compare(
                 "message " + newer.getFullName(),
@@ -148,14 +159,14 @@ final class SchemaChanges {
         for (FieldDescriptor field : newer.getFields()) {
             FieldDescriptor was = older.findFieldByNumber(field.getNumber());
             if (was == null) {
-                lines.add("+ " + described(field, after));
+                add("+ " + described(field, after));
             } else {
                 fields(was, field);
             }
         }
         for (FieldDescriptor field : older.getFields()) {
             if (newer.findFieldByNumber(field.getNumber()) == null) {
-                lines.add("- " + described(field, before));
+                add("- " + described(field, before));
             }
         }
     }
@@ -169,10 +180,15 @@ final class SchemaChanges {
         String old = described(was, before);
         String described = described(now, after);
         if (!was.getName().equals(now.getName())) {
-            lines.add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
+            add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
         }
         if (!shape(was, before).equals(shape(now, after))) {
-            lines.add("~ %s; was %s".formatted(described, old.substring(old.indexOf(": ") + 2)));
+            // A rule does not hold for an optional field that is unset, nor for a field that is not stored.
+            boolean weakens = ruled.contains(was)
+                    || (role(proto(was, before)) == FieldRole.READ_ONLY
+                            && role(proto(now, after)) != FieldRole.READ_ONLY);
+            lines.add(new SchemaChange(
+                    "~ %s; was %s".formatted(described, old.substring(old.indexOf(": ") + 2)), weakens));
         }
         FieldDescriptorProto declared = proto(was, before);
         FieldDescriptorProto declaredNow = proto(now, after);
@@ -201,11 +217,11 @@ final class SchemaChanges {
             EnumValueDescriptor named = withNameAndNumberOf(value, older);
             EnumValueDescriptor was = named != null ? named : older.findValueByNumber(value.getNumber());
             if (was == null || (named == null && withNameAndNumberOf(was, newer) != null)) {
-                lines.add("+ enum value " + described(value));
+                add("+ enum value " + described(value));
                 continue;
             }
             if (named == null) {
-                lines.add("~ enum value %s: is now called %s".formatted(described(was), value.getName()));
+                add("~ enum value %s: is now called %s".formatted(described(was), value.getName()));
             }
             options.compare(
                     "enum value " + described(value),
@@ -214,7 +230,7 @@ final class SchemaChanges {
         }
         for (EnumValueDescriptor value : older.getValues()) {
             if (newer.findValueByNumber(value.getNumber()) == null) {
-                lines.add("- enum value " + described(value));
+                add("- enum value " + described(value));
             }
         }
     }

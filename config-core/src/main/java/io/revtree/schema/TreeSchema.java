@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
+import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.spi.RuleCompiler;
 import io.revtree.wire.Canonical;
@@ -396,7 +397,20 @@ public final class TreeSchema {
      * @throws SchemaMismatchException if a name has moved, with a list of all
      */
     public void checkKeepsNumbersOf(TreeSchema older) {
-        List<String> moved = MovedNames.between(older, this);
+        refuseMoved(MovedNames.between(older, this));
+    }
+
+    /**
+     * Checks the same for one side of a merge, except for the names that the other side has reused since the merge base. Each version
+     * of that side was checked when it was stored.
+     */
+    public void checkKeepsNumbersOf(TreeSchema side, TreeSchema base, TreeSchema other) {
+        List<String> moved = MovedNames.between(side, this);
+        moved.removeAll(MovedNames.between(base, other));
+        refuseMoved(moved);
+    }
+
+    private static void refuseMoved(List<String> moved) {
         if (!moved.isEmpty()) {
             throw new SchemaMismatchException(
                     "stored values would get another meaning: " + SchemaProblems.firstOf(moved)
@@ -409,22 +423,27 @@ public final class TreeSchema {
         return Declarations.missingChildren(imported, SchemaFiles.of(newerRoot));
     }
 
-    /** Returns what a newer version adds, renames and removes in a tree with this schema, one line each. */
-    public List<String> changesTo(TreeSchema newer) {
-        TreeSchema upgraded = CombinedSchemas.upgraded(this, newer);
-        if (!hasRules && !upgraded.hasRules) {
-            List<String> lines = new ArrayList<>(
-                    options.withoutValueRules().changesTo(upgraded.options.withoutValueRules(), types, upgraded.types));
-            lines.addAll(idleRuleChangesTo(upgraded));
-            return SchemaChanges.between(this, upgraded, lines);
+    /** Returns what another schema adds, renames and removes. An option that it does not state is off. */
+    public List<SchemaChange> changesTo(TreeSchema other) {
+        List<SchemaChange> changes = new ArrayList<>();
+        if (hasRules || other.hasRules) {
+            changes.addAll(options.changesTo(other.options, types, other.types));
+            options.rules()
+                    .lostIn(types, other.types)
+                    .forEach(rule -> changes.add(new SchemaChange("- " + rule, hasRules)));
+        } else {
+            changes.addAll(
+                    options.withoutValueRules().changesTo(other.options.withoutValueRules(), types, other.types));
+            changes.addAll(idleRuleChangesTo(other));
         }
-        List<String> lines = new ArrayList<>(options.changesTo(upgraded.options, types, upgraded.types));
-        options.rules().lostIn(types, upgraded.types).forEach(rule -> lines.add("- " + rule));
-        return SchemaChanges.between(this, upgraded, lines);
+        options.only(OwnerOption.SECRET)
+                .lostIn(types, other.types)
+                .forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
+        return SchemaChanges.between(this, other, changes);
     }
 
-    /** Returns the lines for rules that are off, at the declarations that both versions have. */
-    private List<String> idleRuleChangesTo(TreeSchema newer) {
+    /** Returns the changes of rules that are off, at the declarations that both versions have. */
+    private List<SchemaChange> idleRuleChangesTo(TreeSchema newer) {
         OwnerOptions rules = newer.options.valueRules();
         return options.valueRules().changesTo(rules.without(rules.newTo(newer.types, types)), types, newer.types);
     }

@@ -12,6 +12,8 @@ import io.revtree.merge.ThreeWayMerge;
 import io.revtree.store.BlobId;
 import io.revtree.tree.Tree;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -50,7 +52,15 @@ public final class ConflictDecider implements Function<Conflict, MergeChoice> {
         BlobId schema = update.schemaOr(head.commit().schema());
         return new ConfigPreview(
                 writer.repository().previewed(schema, head.tree().in(next.context()), next),
-                ThreeWayMerge.inPathOrder(left, next));
+                ThreeWayMerge.inPathOrder(left, next),
+                List.of(),
+                0,
+                null,
+                writer.repository()
+                        .schemas()
+                        .pair(head.commit().schema(), schema)
+                        .changes(),
+                Map.of());
     }
 
     private MergeChoice decideOrList(Conflict conflict, Set<Conflict> left) {

@@ -2,6 +2,8 @@ package io.revtree.service;
 
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import io.revtree.SchemaChange;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changes the changes, in the order of their paths
  * @param mergeBase the commit that counts as the old state; null if that is the revision that the caller named
+ * @param schema the changes of the schema; none if only a part of the tree is compared
  */
-public record Comparison(Changes changes, @Nullable Commit mergeBase) {
+public record Comparison(Changes changes, @Nullable Commit mergeBase, List<SchemaChange> schema) {
 
     /** Returns the same comparison, which ends after a number of changes. */
     public Comparison first(int max) {
@@ -30,7 +33,8 @@ public record Comparison(Changes changes, @Nullable Commit mergeBase) {
                         // the remaining changes are not wanted
                     }
                 },
-                mergeBase);
+                mergeBase,
+                schema);
     }
 
     private static final class EnoughException extends RuntimeException {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param endedBy who has landed or rejected it; null while it is open
  * @param reason the words of whoever rejected it; null for none
  * @param commit the commit that it has made; null unless it has landed
+ * @param status the finer state; null if there is none, or if it was not looked for
  */
 public record Proposal(
         long id,
@@ -31,7 +32,8 @@ public record Proposal(
         State state,
         @Nullable String endedBy,
         @Nullable String reason,
-        @Nullable CommitId commit) {
+        @Nullable CommitId commit,
+        @Nullable Status status) {
 
     /** The steps in the life of a proposal. */
     public enum State {
@@ -41,5 +43,21 @@ public record Proposal(
         LANDED,
         /** It was withdrawn or turned down. */
         REJECTED
+    }
+
+    /** The finer states of open and landed proposals. They are the same for all callers. */
+    public enum Status {
+        /** It lacks only approvals. */
+        NEEDS_APPROVAL,
+        /** It lacks only the landing. */
+        READY,
+        /** It conflicts with its target. */
+        CONFLICTS,
+        /** It cannot land for another reason, such as a violation. */
+        BLOCKED,
+        /** Its commit waits for a confirmation. */
+        UNCONFIRMED,
+        /** Its commit was not confirmed, and was rolled back. */
+        TAKEN_BACK
     }
 }

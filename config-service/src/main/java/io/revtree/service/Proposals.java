@@ -26,7 +26,18 @@ public interface Proposals {
      *
      * @param hasEnded whether those that have landed or were rejected come too, as far as they are kept
      */
-    List<Proposal> list(boolean hasEnded);
+    default List<Proposal> list(boolean hasEnded) {
+        return list(hasEnded, null, false);
+    }
+
+    /**
+     * Returns some proposals, newest first.
+     *
+     * @param path selects those that change something readable at or below a place; null for all
+     * @param hasStatus whether to find their {@link Proposal#status}. That takes a trial merge, so only 100 open ones get it: first
+     *     those with approvals, then the newest
+     */
+    List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus);
 
     /**
      * Returns one proposal with its change.
@@ -34,6 +45,12 @@ public interface Proposals {
      * @param changesMax the number of changes to return; the others are only counted
      */
     Review review(long id, int changesMax);
+
+    /** Returns a review whose changes begin at an offset. */
+    default Review page(long id, int offset, int changesMax) {
+        Review review = review(id, (int) Math.min(Integer.MAX_VALUE, (long) offset + changesMax));
+        return review.showing(review.change().changes().page(offset, changesMax));
+    }
 
     /**
      * Approves one change of a proposal.

@@ -1,6 +1,7 @@
 package io.revtree.service;
 
 import io.revtree.ChangeId;
+import io.revtree.Commit;
 import io.revtree.CommitId;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param whyNotApprove the reason for which the caller cannot approve now; null if it can
  * @param whyNotLand the reason for which the caller cannot land it now; null if it can
  * @param mayReject whether the caller can reject it now
+ * @param commits the commits that its merge brings, newest first: at most 100, with the oldest one
+ * @param commitCount the number of all these commits
  */
 public record Review(
         Proposal proposal,
@@ -30,7 +33,26 @@ public record Review(
         int approvalsMissing,
         @Nullable String whyNotApprove,
         @Nullable String whyNotLand,
-        boolean mayReject) {
+        boolean mayReject,
+        List<Commit> commits,
+        int commitCount) {
+
+    /** Returns this review with another selection of its changes. */
+    public Review showing(FirstChanges some) {
+        return new Review(
+                proposal,
+                head,
+                mergeBase,
+                change.showing(some),
+                hasHidden,
+                approvals,
+                approvalsMissing,
+                whyNotApprove,
+                whyNotLand,
+                mayReject,
+                commits,
+                commitCount);
+    }
 
     /**
      * The consent of one approver to one change.

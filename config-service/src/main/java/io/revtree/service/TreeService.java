@@ -8,7 +8,9 @@ import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
 import io.revtree.LeafChange;
+import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
+import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
 import io.revtree.json.JsonCodec;
 import io.revtree.service.request.DiffRequest;
@@ -68,6 +70,22 @@ public interface TreeService {
      * @param path the place whose changes are wanted, with everything below it; null for all
      */
     List<ConfigChange> summary(Commit commit, @Nullable String path, int max);
+
+    /** Returns the changes that a commit has made to the schema. There are none for the first commit, and if the parent was pruned. */
+    default List<SchemaChange> schemaChanges(Commit commit) {
+        try {
+            return commit.parents().isEmpty()
+                    ? List.of()
+                    : diff(new DiffRequest(
+                                    commit.parents().get(0).toString(),
+                                    commit.id().toString(),
+                                    null,
+                                    false))
+                            .schema();
+        } catch (PrunedRevisionException e) {
+            return List.of();
+        }
+    }
 
     /** Returns whether the caller may reveal secrets, and the service has a private key. */
     boolean canReveal();
@@ -145,6 +163,20 @@ public interface TreeService {
      * @return whether the commit is kept; false in a tree of format version 1
      */
     boolean keepExport(String folder, String revision, List<String> patterns);
+
+    /**
+     * Keeps the commit of an export whose patterns may differ from those that the tree has recorded under its name. Without previous
+     * patterns, such an export is taken for another folder, and refused.
+     *
+     * @param folder the name of the folder
+     * @param revision the exported commit
+     * @param patterns the patterns of the export
+     * @param previous the patterns that the folder had before; the tree must have recorded one of them
+     * @return whether the commit is kept; false in a tree of format version 1
+     */
+    default boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
+        return keepExport(folder, revision, patterns);
+    }
 
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);

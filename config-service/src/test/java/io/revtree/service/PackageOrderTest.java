@@ -26,6 +26,7 @@ class PackageOrderTest {
             "io.revtree.service.value",
             ACCESS,
             "io.revtree.service",
+            "io.revtree.service.summary",
             "io.revtree.service.json",
             FILTER,
             REVIEW,

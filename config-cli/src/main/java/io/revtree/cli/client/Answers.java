@@ -18,6 +18,7 @@ import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
 import io.revtree.Reference;
 import io.revtree.RevisionId;
+import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
 import io.revtree.Violation;
 import io.revtree.folder.FolderReport;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +140,16 @@ record Answers(Schemas schemas) {
     }
 
     FirstChanges changes(JsonObject answer) {
-        return new FirstChanges(list(answer, "changes", this::change), (int) number(answer, "change_count"));
+        return new FirstChanges(
+                list(answer, "changes", this::change), (int) number(answer, "change_count"), schemaChanges(answer));
+    }
+
+    static List<SchemaChange> schemaChanges(JsonObject answer) {
+        return list(
+                answer,
+                "schema_changes",
+                change -> new SchemaChange(
+                        text(change, "text"), member(change, "weakens").getAsBoolean()));
     }
 
     List<Conflict> conflicts(JsonObject answer) {
@@ -209,7 +220,15 @@ record Answers(Schemas schemas) {
                 conflicts(answer),
                 violations(answer),
                 answer.has("violation_count") ? number(answer, "violation_count") : 0,
-                id == null ? null : ChangeId.parse(id));
+                id == null ? null : ChangeId.parse(id),
+                schemaChanges(answer),
+                moves(answer));
+    }
+
+    private static Map<String, String> moves(JsonObject answer) {
+        return answer.get("moves") instanceof JsonObject moves
+                ? moves.keySet().stream().collect(Collectors.toMap(from -> from, from -> text(moves, from)))
+                : Map.of();
     }
 
     /** Reads the findings about a folder. */
@@ -236,7 +255,8 @@ record Answers(Schemas schemas) {
         FirstChanges changes = isCommitted && changesMax == 0
                 ? FirstChanges.NONE
                 : new FirstChanges(
-                        FirstChanges.of(all.changes(), changesMax).shown(), (int) number(answer, "change_count"));
+                                all.changes(), (int) number(answer, "change_count"), all.schemaChanges(), all.moves())
+                        .page(0, changesMax);
         return new Outcome(
                 kind,
                 isCommitted ? commit(answer) : null,

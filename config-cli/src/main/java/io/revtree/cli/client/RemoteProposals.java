@@ -2,16 +2,20 @@ package io.revtree.cli.client;
 
 import com.google.gson.JsonObject;
 import io.revtree.ChangeId;
+import io.revtree.ConfigException;
+import io.revtree.FaultKind;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
 import io.revtree.service.Review;
 import io.revtree.service.json.ProposalJson;
+import io.revtree.service.request.RequestException;
 import io.revtree.service.request.TimeText;
 import io.revtree.status.Deadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The proposals of a server's tree, read from the JSON of {@link ProposalJson}. The caller is the token's owner. Thread-safe. */
@@ -29,10 +33,20 @@ record RemoteProposals(Connection connection, Answers answers) implements Propos
     }
 
     @Override
-    public List<Proposal> list(boolean hasEnded) {
-        return connection.json(
-                ApiRequest.get(ROUTE).flag("all", hasEnded),
-                answer -> Answers.list(answer, "proposals", RemoteProposals::read));
+    public List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus) {
+        try {
+            return connection.json(
+                    ApiRequest.get(ROUTE)
+                            .flag("all", hasEnded)
+                            .with("path", path)
+                            .flag("status", hasStatus),
+                    answer -> Answers.list(answer, "proposals", RemoteProposals::read));
+        } catch (ConfigException e) {
+            if (!hasStatus || RequestException.kindOf(e) != FaultKind.INVALID) {
+                throw e;
+            }
+            return list(hasEnded, path, false); // a server of release 0.3 refuses the parameter
+        }
     }
 
     @Override
@@ -78,7 +92,9 @@ record RemoteProposals(Connection connection, Answers answers) implements Propos
                 (int) Answers.number(review, "approvals_missing"),
                 Answers.textOrNull(review, "why_not_approve"),
                 Answers.textOrNull(review, "why_not_land"),
-                Answers.member(review, "may_reject").getAsBoolean());
+                Answers.member(review, "may_reject").getAsBoolean(),
+                Answers.list(review, "commits", Answers::commit),
+                review.has("commit_count") ? (int) Answers.number(review, "commit_count") : 0);
     }
 
     private static Review.Approval approval(JsonObject approval) {
@@ -104,6 +120,10 @@ record RemoteProposals(Connection connection, Answers answers) implements Propos
                 Proposal.State.valueOf(Answers.text(proposal, "state").toUpperCase(Locale.ROOT)),
                 Answers.textOrNull(proposal, "ended_by"),
                 Answers.textOrNull(proposal, "reason"),
-                Answers.commitIdOrNull(proposal, "commit"));
+                Answers.commitIdOrNull(proposal, "commit"),
+                Stream.of(Proposal.Status.values())
+                        .filter(each -> each.name().equalsIgnoreCase(Answers.textOrNull(proposal, "status")))
+                        .findAny()
+                        .orElse(null));
     }
 }

@@ -1,6 +1,7 @@
 package io.revtree.cli.client;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -114,10 +115,12 @@ public final class ServerClient implements TreeService, AutoCloseable {
         return checked().send(comparing(request), "application/json", response -> {
             SpooledAnswer diff = new SpooledAnswer(Connection.body(response));
             closeLater(diff);
-            JsonElement mergeBase = diff.first("merge_base");
+            JsonObject members = diff.before("changes");
+            JsonElement mergeBase = members.get("merge_base");
             return new Comparison(
                     action -> diff.forEach("changes", change -> action.accept(answers.change(answers.object(change)))),
-                    mergeBase == null ? null : Answers.commit(mergeBase));
+                    mergeBase == null ? null : Answers.commit(mergeBase),
+                    Answers.schemaChanges(members));
         });
     }
 
@@ -269,11 +272,17 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public boolean keepExport(String folder, String revision, List<String> patterns) {
+        return keepExport(folder, revision, patterns, List.of());
+    }
+
+    @Override
+    public boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
         return connection.json(
                 new ApiRequest("POST", "/v1/exports")
                         .with("name", folder)
                         .with("rev", revision)
-                        .withEach("pattern", patterns),
+                        .withEach("pattern", patterns)
+                        .withEach("previous_pattern", previous),
                 answer -> answer.get("kept").getAsBoolean());
     }
 

@@ -1,6 +1,7 @@
 package io.revtree.cli.client;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
@@ -54,11 +55,14 @@ final class SpooledAnswer implements Closeable {
         }
     }
 
-    /** Returns the first member of the answer; null if it has another name. */
-    @Nullable
-    JsonElement first(String name) throws IOException {
+    /** Returns the members that stand before the list with a name. */
+    JsonObject before(String list) throws IOException {
+        JsonObject members = new JsonObject();
         JsonReader in = reader();
-        return in.nextName().equals(name) ? JsonParser.parseReader(in) : null;
+        for (String name = in.nextName(); !name.equals(list); name = in.nextName()) {
+            members.add(name, JsonParser.parseReader(in));
+        }
+        return members;
     }
 
     /** Passes on each item of the list with a name. */

@@ -15,7 +15,7 @@ public final class ProposalLines {
 
     private ProposalLines() {}
 
-    /** Returns a line with the id, state, time, proposer, branch, target and title, separated by tabs. */
+    /** Returns a line with the id, state, time, proposer, branch, target, title and any status, separated by tabs. */
     public static String line(Proposal proposal, Style style) {
         return String.join(
                 "\t",
@@ -25,7 +25,14 @@ public final class ProposalLines {
                 Text.plain(proposal.proposer()),
                 Text.plain(proposal.branch()),
                 Text.plain(proposal.into()),
-                Text.plain(proposal.title()));
+                Text.plain(proposal.title()) + status("\t", proposal));
+    }
+
+    private static String status(String separator, Proposal proposal) {
+        Proposal.Status status = proposal.status();
+        return status == null
+                ? ""
+                : separator + status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /**
@@ -54,7 +61,7 @@ public final class ProposalLines {
     public static String end(Proposal proposal) {
         CommitId commit = proposal.commit();
         return Text.plain(proposal.state().name().toLowerCase(Locale.ROOT) + " by " + proposal.endedBy()
-                + (commit == null ? "" : " as commit " + CommitLines.shortId(commit))
+                + (commit == null ? "" : " as commit " + CommitLines.shortId(commit)) + status(", ", proposal)
                 + (proposal.reason() == null ? "" : ": " + proposal.reason()));
     }
 }

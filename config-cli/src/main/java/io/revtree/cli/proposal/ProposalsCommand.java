@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "List the open proposals, or show one with its change and its approvals.",
             "The newest proposal is listed first.",
-            "Each line of the list has the id, the state, the time, the proposer, the branch, its target and the title."
+            "Each line of the list has the id, the state, the time, the proposer, the branch, its target, the title"
+                    + " and the status: needs approval, ready, conflicts, blocked, unconfirmed or taken back."
                     + " For one proposal, the line that begins with change has the id that approve expects."
         },
         footer = {"", "Examples:", "  revtree proposals", "  revtree proposals 7"})
@@ -57,7 +58,7 @@ public final class ProposalsCommand extends ProposalCommand {
     }
 
     private void list(TreeConnection tree, Output out) {
-        List<Proposal> selected = tree.service().proposals().list(hasEnded).stream()
+        List<Proposal> selected = tree.service().proposals().list(hasEnded, null, true).stream()
                 .filter(this::isSelected)
                 .toList();
         if (selected.isEmpty()) {

@@ -1,19 +1,29 @@
 package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
+import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.ConfigChange;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.ConflictLines;
 import io.revtree.cli.format.ProposalLines;
+import io.revtree.cli.format.SchemaLines;
+import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.request.TimeText;
+import io.revtree.service.summary.ChangeGroup;
+import io.revtree.service.summary.ChangeSummary;
+import io.revtree.service.summary.TargetChanges;
 import io.revtree.status.Deadline;
+import io.revtree.value.ChangeLines;
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +36,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
 
     void print(Review review) {
         printHeading(review);
+        printCommits(review);
         out.line("");
         printChange(review);
         out.line("");
@@ -51,9 +62,53 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         }
     }
 
+    private void printCommits(Review review) {
+        for (Commit commit : review.commits()) {
+            line(commit("commit ", commit.id())
+                    + (CommitLines.isHidden(commit)
+                            ? ""
+                            : " by " + commit.author() + " " + out.style().moment(commit.time())));
+            commit.message().lines().forEach(text -> line(("  | " + text).stripTrailing()));
+        }
+        int unlisted = review.commitCount() - review.commits().size();
+        if (unlisted > 0) {
+            line("(" + Text.count(unlisted, "further commit", "further commits") + ")");
+        }
+    }
+
+    /** Prints the changes by group. A move is one line, and equal edits stand together below their number. */
+    private void printNodes(Review review) {
+        FirstChanges changes = review.change().changes();
+        ChangeLines printer = tree.changeLines(out, false);
+        ChangeSummary summary = ChangeSummary.of(tree.service(), changes);
+        if (summary != null && changes.count() > 1) {
+            line("nodes: " + SummaryLines.counts(summary));
+        }
+        TargetChanges.of(tree.service(), review).forEach(each -> line(SummaryLines.targets(each)));
+        if (summary == null) {
+            changes.shown().forEach(printer::print);
+            return;
+        }
+        Iterator<ConfigChange> ordered = summary.at(summary.groups().stream()
+                        .filter(group -> group.kind() != ChangeGroup.Kind.MOVE)
+                        .flatMap(group -> group.positions().stream())
+                        .toList())
+                .iterator();
+        for (ChangeGroup group : summary.groups()) {
+            if (group.kind() == ChangeGroup.Kind.MOVE) {
+                line(SummaryLines.move(group));
+                continue;
+            } else if (group.kind() == ChangeGroup.Kind.UPDATE && group.count() > 1) {
+                line("the same edit in " + group.count() + " nodes:");
+            }
+            group.positions().forEach(position -> printer.print(ordered.next()));
+        }
+    }
+
     private void printChange(Review review) {
         Outcome change = review.change();
-        change.changes().shown().forEach(tree.changeLines(out, false)::print);
+        SchemaLines.print(change.changes().schema(), out);
+        printNodes(review);
         int conflicts = new ConflictLines(tree.json(), out).print(change.conflicts(), conflict -> null);
         change.violations().forEach(new ViolationLines(out)::print);
         long unshown = change.violationCount() - change.violations().size();
@@ -62,7 +117,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         }
         if (review.hasHidden()) {
             line("(parts that you may not read are left out)");
-        } else if (change.changes().count() == 0 && conflicts == 0) {
+        } else if (change.changes().isEmpty() && conflicts == 0) {
             line("(no changes)");
         }
     }

@@ -3,7 +3,9 @@ package io.revtree.cli.read;
 import io.revtree.ConfigChange;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.Comparison;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefKind;
 import java.util.function.Consumer;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print the differences between two states, sorted by path.",
             "A line with + or - is an added or removed node with its own fields. A line with ~ is a leaf with its old"
-                    + " and new value, where a default value may show as unset, or an element that was inserted, removed or moved."
+                    + " and new value, where a default value may show as unset, or an element that was inserted, removed or moved.",
+            "Without PATH, the changes of the schema come first."
         },
         footer = {
             "",
@@ -93,7 +96,9 @@ public final class DiffCommand extends ServiceCommand {
             return;
         }
         Consumer<ConfigChange> printer = style.printer(tree, out);
-        tree.service().diff(request).changes().forEach(change -> {
+        Comparison comparison = tree.service().diff(request);
+        SchemaLines.print(comparison.schema(), out);
+        comparison.changes().forEach(change -> {
             hasChanges = true;
             printer.accept(change);
         });

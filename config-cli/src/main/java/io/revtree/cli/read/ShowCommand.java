@@ -2,12 +2,15 @@ package io.revtree.cli.read;
 
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import io.revtree.SchemaChange;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.FirstChanges;
+import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +49,10 @@ public final class ShowCommand extends ServiceCommand {
             out.line("commit " + commit.id());
             commit.parents().forEach(parent -> out.line("parent " + parent));
             if (CommitLines.isHidden(commit)) {
-                out.line("-- you may read nothing that this commit has changed");
+                List<SchemaChange> ofSchema = tree.service().schemaChanges(commit);
+                SchemaLines.print(ofSchema, out);
+                out.line("-- you may read nothing " + (ofSchema.isEmpty() ? "" : "else ")
+                        + "that this commit has changed");
                 return;
             }
             out.line("author " + Text.plain(commit.author()));
@@ -63,6 +69,7 @@ public final class ShowCommand extends ServiceCommand {
         if (changes == null) {
             out.line("-- the parent was pruned, so the changes are not known");
         } else {
+            SchemaLines.print(changes.schema(), out);
             changes.shown().forEach(printer);
         }
     }

@@ -9,6 +9,7 @@ import io.revtree.Violation;
 import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.ConflictLines;
+import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -48,6 +49,7 @@ public record RefusalPrinter(
             throw new CommandFault(ViolationLines.refusal(e) + (e.remedy().isEmpty() ? "" : "; " + e.remedy()), e);
         } catch (UnexpectedChangeException e) {
             ConfigPreview now = e.preview();
+            SchemaLines.print(now.schemaChanges(), out);
             now.changes().forEach(tree.changeLines(out, false)::print);
             print(now.violations());
             ExpectOption.tell(now.changeId(), terminal);

@@ -17,6 +17,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.request.RequestException;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.Fault;
+import io.revtree.v1.TreeProtos.SchemaChange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,23 +133,36 @@ final class GrpcFaults {
                                     .build()));
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             CommitResult present = TreeMessages.result(Outcome.previewed(unexpected.preview(), PRESENT_CHANGES_MAX));
+            List<SchemaChange> ofSchema = first(
+                    present.getSchemaChangesList().stream(),
+                    whole -> whole.toBuilder()
+                            .setText(beginning(whole.getText()))
+                            .build());
             details.getPresentBuilder()
                     .setOutcome(present.getOutcome())
                     .setChangeId(present.getChangeId())
                     .setChangeCount(present.getChangeCount())
                     .setViolationCount(present.getViolationCount())
+                    .addAllSchemaChanges(ofSchema)
                     .addAllChanges(first(
                             present.getChangesList().stream(),
                             whole ->
-                                    whole.toBuilder().clearBefore().clearAfter().build()));
+                                    whole.toBuilder().clearBefore().clearAfter().build(),
+                            ofSchema.stream()
+                                    .mapToInt(Message::getSerializedSize)
+                                    .sum()));
         }
         return details;
     }
 
     /** Returns the first messages that have room in a status; shortened where the whole would not. */
     private static <M extends Message> List<M> first(Stream<M> all, UnaryOperator<M> shorten) {
+        return first(all, shorten, 0);
+    }
+
+    private static <M extends Message> List<M> first(Stream<M> all, UnaryOperator<M> shorten, int usedBytes) {
         List<M> first = new ArrayList<>();
-        int size = 0;
+        int size = usedBytes;
         for (M whole : (Iterable<M>) all::iterator) {
             M sent = size + whole.getSerializedSize() <= LIST_BYTES_MAX ? whole : shorten.apply(whole);
             size += sent.getSerializedSize();

@@ -17,6 +17,7 @@ import io.revtree.TransactionId;
 import io.revtree.server.message.Fields;
 import io.revtree.server.message.LeafMessages;
 import io.revtree.server.message.TreeMessages;
+import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
@@ -105,9 +106,15 @@ final class Reads {
         ListResponse.Builder response = ListResponse.newBuilder().setCommit(commit);
         Unrevealed unrevealed = new Unrevealed();
         NodeReader reader = request.getReveal() ? state.revealing(unrevealed) : state;
+        Page.Room room = new Page.Room();
         for (String key : page.items()) {
+            if (room.isFull()) {
+                page = new Page<>(page.items().subList(0, response.getItemsCount()), key);
+                break;
+            }
             Message child = reader.item(container.with(key).toString(), depth);
             response.addItems(Item.newBuilder().setKey(key).setValue(Any.pack(child)));
+            room.add(child);
         }
         if (unrevealed.count() > 0) {
             response.setUnrevealed(TreeMessages.unrevealed(unrevealed));
@@ -124,7 +131,7 @@ final class Reads {
         Search search = new Search(
                 required("pattern", request.getPattern()), request.getWhereList(), optional(request.getAfter()));
         int limit = Fields.limit(request.getLimit());
-        Page<FoundNode> page = Page.of(state.find(search), limit);
+        Page<FoundNode> page = Page.ofNodes(state.find(search), limit);
         String commit = state.commit().id().toString();
         FindResponse.Builder response = FindResponse.newBuilder().setCommit(commit);
         for (FoundNode node : page.items()) {
@@ -218,7 +225,16 @@ final class Reads {
                 optional(request.getTo()),
                 optional(request.getPath()),
                 request.getMergeBase());
-        tree.diff(diff)
+        Comparison comparison = tree.diff(diff);
+        if (request.getSchema()) {
+            comparison
+                    .schema()
+                    .forEach(change -> out.accept(TreeProtos.Change.newBuilder()
+                            .setKind("SCHEMA")
+                            .setSchema(TreeMessages.schemaChange(change))
+                            .build()));
+        }
+        comparison
                 .changes()
                 .forEach(change -> out.accept(
                         request.getLeaves()

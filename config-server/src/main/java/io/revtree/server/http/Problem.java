@@ -89,7 +89,7 @@ public final class Problem {
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             ConfigPreview now = unexpected.preview();
             TreeJson.changeId(out, now.changeId());
-            json.changes(out, FirstChanges.of(now.changes(), changesMax));
+            json.changes(out, FirstChanges.of(now, changesMax));
             TreeJson.violations(out, now.violations(), now.violationCount());
         }
     }

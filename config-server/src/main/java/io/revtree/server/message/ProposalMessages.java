@@ -21,6 +21,7 @@ public final class ProposalMessages {
                 .setProposer(proposal.proposer())
                 .setTime(TreeMessages.time(proposal.time()))
                 .setState(proposal.state().name())
+                .setStatus(Objects.toString(proposal.status(), ""))
                 .setEndedBy(Objects.toString(proposal.endedBy(), ""))
                 .setReason(Objects.toString(proposal.reason(), ""))
                 .setCommit(Objects.toString(proposal.commit(), ""));
@@ -47,6 +48,9 @@ public final class ProposalMessages {
                 .setWhyNotApprove(Objects.toString(review.whyNotApprove(), ""))
                 .setWhyNotLand(Objects.toString(review.whyNotLand(), ""))
                 .setMayReject(review.mayReject())
+                .addAllCommits(
+                        review.commits().stream().map(TreeMessages::commit).toList())
+                .setCommitCount(review.commitCount())
                 .build();
     }
 

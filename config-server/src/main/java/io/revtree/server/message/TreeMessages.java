@@ -7,19 +7,24 @@ import com.google.protobuf.Timestamp;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigException;
 import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.DeletedBranch;
+import io.revtree.SchemaChange;
 import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.Page;
 import io.revtree.service.Proposal;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.WatchEvent;
 import io.revtree.status.DeadlineStatus;
+import io.revtree.store.StoreException;
 import io.revtree.v1.TreeProtos;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -67,7 +72,17 @@ public final class TreeMessages {
         if (commit != null) {
             result.setCommit(commit(commit));
         }
-        return result.addAllChanges(changes(changes)).setChangeCount(changes.count());
+        changes.schema().forEach(change -> result.addSchemaChanges(schemaChange(change)));
+        return result.putAllMoves(changes.moves())
+                .addAllChanges(changes(changes))
+                .setChangeCount(changes.count());
+    }
+
+    public static TreeProtos.SchemaChange schemaChange(SchemaChange change) {
+        return TreeProtos.SchemaChange.newBuilder()
+                .setText(change.text())
+                .setWeakens(change.weakens())
+                .build();
     }
 
     public static TreeProtos.CommitResult result(Outcome outcome) {
@@ -117,14 +132,21 @@ public final class TreeMessages {
             return message.setState(commit(event.commit())).build();
         }
         FirstChanges changes = FirstChanges.of(changed.changes(), FirstChanges.STANDARD_MAX);
+        List<TreeProtos.Change> shown = changes(changes);
+        if (shown.size() < changes.shown().size()) {
+            return message.setState(commit(event.commit())).build();
+        }
         Commit from = changed.skippedFrom();
         if (from == null) {
-            return message.setCommit(result(changed.commit(), changes)).build();
+            return message.setCommit(result(changed.commit(), FirstChanges.NONE)
+                            .addAllChanges(shown)
+                            .setChangeCount(changes.count()))
+                    .build();
         }
         return message.setSkipped(TreeProtos.Skipped.newBuilder()
                         .setFrom(from.id().toString())
                         .setTo(position)
-                        .addAllChanges(changes(changes))
+                        .addAllChanges(shown)
                         .setChangeCount(changes.count()))
                 .build();
     }
@@ -139,8 +161,20 @@ public final class TreeMessages {
                 .build();
     }
 
+    /** Returns as many of the first changes as one message has room for. Their count tells of the others. */
     private static List<TreeProtos.Change> changes(FirstChanges changes) {
-        return changes.shown().stream().map(TreeMessages::change).toList();
+        List<TreeProtos.Change> first = new ArrayList<>();
+        Page.Room room = new Page.Room();
+        try {
+            while (first.size() < changes.shown().size() && !room.isFull()) {
+                TreeProtos.Change next = change(changes.shown().get(first.size()));
+                first.add(next);
+                room.add(next);
+            }
+        } catch (ConfigException | StoreException e) {
+            // A later page is unreadable. A commit that has landed must not appear to fail.
+        }
+        return first;
     }
 
     public static TreeProtos.Change change(ConfigChange change) {

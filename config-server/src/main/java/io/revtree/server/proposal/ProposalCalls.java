@@ -28,9 +28,13 @@ public final class ProposalCalls {
 
     public static ListProposalsResponse list(TreeService tree, ListProposalsRequest request) {
         return ListProposalsResponse.newBuilder()
-                .addAllProposals(tree.proposals().list(request.getAll()).stream()
-                        .map(ProposalMessages::proposal)
-                        .toList())
+                .addAllProposals(
+                        tree
+                                .proposals()
+                                .list(request.getAll(), optional(request.getPath()), request.getStatus())
+                                .stream()
+                                .map(ProposalMessages::proposal)
+                                .toList())
                 .build();
     }
 
@@ -47,7 +51,11 @@ public final class ProposalCalls {
     }
 
     public static Review review(TreeService tree, GetProposalRequest request) {
-        return ProposalMessages.review(tree.proposals().review(id(request.getId()), FirstChanges.STANDARD_MAX));
+        if (request.getOffset() < 0) {
+            throw RequestException.malformed("the field offset is negative; give the number of changes to skip");
+        }
+        return ProposalMessages.review(
+                tree.proposals().page(id(request.getId()), request.getOffset(), FirstChanges.STANDARD_MAX));
     }
 
     public static Review approve(TreeService tree, ApproveProposalRequest request) {

@@ -2,6 +2,7 @@ package io.revtree.server.proposal;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
+import io.revtree.ConfigChange;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
@@ -9,13 +10,19 @@ import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Problem;
 import io.revtree.server.http.Reply;
+import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
+import io.revtree.service.TreeService;
 import io.revtree.service.json.ProposalJson;
+import io.revtree.service.json.SummaryJson;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.summary.ChangeSummary;
+import io.revtree.service.summary.TargetChanges;
 import io.revtree.status.Deadline;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The proposals: their list and their reviews, and propose, approve, reject and land. */
 public final class ProposalsResource {
@@ -26,8 +33,10 @@ public final class ProposalsResource {
 
     public static Reply list(Call call) {
         boolean hasEnded = call.parameters().flag("all");
+        String path = call.parameters().text("path");
+        boolean hasStatus = call.parameters().flag("status");
         call.parameters().refuseOthers();
-        List<Proposal> all = call.tree().proposals().list(hasEnded);
+        List<Proposal> all = call.tree().proposals().list(hasEnded, path, hasStatus);
         return Reply.json(out -> ProposalJson.list(out, all));
     }
 
@@ -44,10 +53,44 @@ public final class ProposalsResource {
         return reply(opened).with(201).with("Location", call.link(PATH + "/" + opened.id()));
     }
 
+    /** Answers with a review, which has one page of all changes or of one group, and on request one page of the groups. */
     public static Reply review(Call call) {
-        int changesMax = call.parameters().changesMax();
-        call.parameters().refuseOthers();
-        return reply(call, call.tree().proposals().review(id(call), changesMax));
+        Parameters parameters = call.parameters();
+        int changesMax = parameters.changesMax();
+        int offset = parameters.number("offset", 0, 0, Integer.MAX_VALUE);
+        int group = parameters.number("group", -1, 0, Integer.MAX_VALUE);
+        boolean isSummarized = parameters.flag("summary");
+        int groupOffset = parameters.number("group_offset", 0, 0, Integer.MAX_VALUE);
+        parameters.refuseOthers();
+        TreeService tree = call.tree();
+        if (!isSummarized && group < 0) {
+            return reply(call, tree.proposals().page(id(call), offset, changesMax));
+        }
+        long needed = Math.max(ChangeSummary.CHANGES_MAX, (long) offset + changesMax);
+        Review review = tree.proposals().review(id(call), (int) Math.min(needed, Integer.MAX_VALUE));
+        FirstChanges all = review.change().changes();
+        ChangeSummary summary = ChangeSummary.of(tree, all);
+        FirstChanges shown =
+                group < 0 ? all.page(offset, changesMax) : all.showing(members(summary, group, offset, changesMax));
+        SummaryJson overview = isSummarized && summary != null
+                ? new SummaryJson(summary, TargetChanges.of(tree, review), groupOffset)
+                : null;
+        return Reply.object(out -> {
+            ProposalJson.reviewMembers(out, review.showing(shown), call.json());
+            if (overview != null) {
+                overview.write(out, call.json());
+            }
+        });
+    }
+
+    /** A group is empty if it does not exist, since the change may have shrunk since the caller has read its groups. */
+    private static List<ConfigChange> members(@Nullable ChangeSummary summary, int group, int offset, int max) {
+        return summary == null || group >= summary.groups().size()
+                ? List.of()
+                : summary.at(summary.groups().get(group).positions().stream()
+                        .skip(offset)
+                        .limit(max)
+                        .toList());
     }
 
     public static Reply approve(Call call) {

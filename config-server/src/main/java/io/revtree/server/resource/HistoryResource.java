@@ -1,7 +1,6 @@
 package io.revtree.server.resource;
 
 import io.revtree.Commit;
-import io.revtree.ConfigChange;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
@@ -46,19 +45,15 @@ public final class HistoryResource {
         int limit = parameters.limit();
         parameters.refuseOthers();
         LogPage page = state.log(query, limit);
-        List<List<ConfigChange>> changes = shown == 0
-                ? List.of()
-                : page.commits().stream()
-                        .map(commit -> call.tree().summary(commit, path, shown))
-                        .toList();
         TreeJson json = call.json();
         return Reply.object(out -> {
             out.name("commits").beginArray();
-            for (int i = 0; i < page.commits().size(); i++) {
+            for (Commit commit : page.commits()) {
                 out.beginObject();
-                TreeJson.commitMembers(out, page.commits().get(i));
+                TreeJson.commitMembers(out, commit);
                 if (shown > 0) {
-                    json.changes(out, changes.get(i));
+                    TreeJson.schemaChanges(out, call.tree().schemaChanges(commit));
+                    json.changes(out, call.tree().summary(commit, path, shown));
                 }
                 out.endObject();
             }
@@ -121,6 +116,7 @@ public final class HistoryResource {
             if (mergeBase != null) {
                 TreeJson.commit(out.name("merge_base"), mergeBase);
             }
+            TreeJson.schemaChanges(out, comparison.schema());
             long count = StreamedList.write(
                     out.name("changes"), comparison.changes()::forEach, Long.MAX_VALUE, call.json()::change);
             out.name("change_count").value(count);

@@ -6,15 +6,20 @@ import io.revtree.MergeChoice;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.json.JsonPart;
 import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Problem;
 import io.revtree.server.http.Reply;
+import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
+import io.revtree.service.json.SummaryJson;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.summary.ChangeSummary;
+import io.revtree.service.summary.TargetChanges;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +93,11 @@ final class WriteCall {
      * @param committed completes the answer if the branch has moved. It reads nothing from the store, which could fail
      */
     Reply reply(Write write, BiFunction<Outcome, Reply, Reply> committed) {
+        boolean isSummarized = call.parameters().flag("summary");
         return answer((head, options) -> {
+            if (isSummarized) {
+                return summarized(head, write, options);
+            }
             Outcome outcome = head.write(write, options);
             Reply reply = Reply.object(out -> call.json().outcomeMembers(out, outcome));
             Commit commit = outcome.commit();
@@ -96,6 +105,23 @@ final class WriteCall {
             return commit == null || outcome.proposal() != null
                     ? reply
                     : committed.apply(outcome, reply.showing(commit));
+        });
+    }
+
+    private Reply summarized(TreeHead head, Write write, WriteOptions options) {
+        if (!options.isDryRun()) {
+            throw HttpFault.badRequest("summary describes a change before it is made; give dry_run too");
+        }
+        Outcome outcome = head.write(write, options.showing(Math.max(options.changesMax(), ChangeSummary.CHANGES_MAX)));
+        FirstChanges changes = outcome.changes();
+        ChangeSummary summary = ChangeSummary.of(call.tree(), changes);
+        List<TargetChanges> targets =
+                summary == null ? List.of() : TargetChanges.of(call.tree(), head.branch(), changes);
+        return Reply.object(out -> {
+            call.json().outcomeMembers(out, outcome.showing(changes.page(0, options.changesMax())));
+            if (summary != null) {
+                new SummaryJson(summary, targets, 0).write(out, call.json());
+            }
         });
     }
 

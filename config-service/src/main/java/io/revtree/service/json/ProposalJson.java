@@ -1,6 +1,7 @@
 package io.revtree.service.json;
 
 import com.google.gson.stream.JsonWriter;
+import io.revtree.Commit;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.request.TimeText;
@@ -36,6 +37,8 @@ public final class ProposalJson {
             text(out, "confirm_when_applied", deadline.reconciler());
         }
         text(out, "state", proposal.state().name().toLowerCase(Locale.ROOT));
+        Proposal.Status status = proposal.status();
+        text(out, "status", status == null ? null : status.name().toLowerCase(Locale.ROOT));
         text(out, "ended_by", proposal.endedBy());
         text(out, "reason", proposal.reason());
         text(out, "commit", proposal.commit());
@@ -66,7 +69,12 @@ public final class ProposalJson {
      * @throws IOException if the writer fails
      */
     public static void review(JsonWriter out, Review review, TreeJson json) throws IOException {
-        out.beginObject();
+        reviewMembers(out.beginObject(), review, json);
+        out.endObject();
+    }
+
+    /** Writes the members of a review into an open object. */
+    public static void reviewMembers(JsonWriter out, Review review, TreeJson json) throws IOException {
         proposal(out.name("proposal"), review.proposal());
         text(out, "head", review.head());
         text(out, "merge_base", review.mergeBase());
@@ -87,7 +95,12 @@ public final class ProposalJson {
         text(out, "why_not_approve", review.whyNotApprove());
         text(out, "why_not_land", review.whyNotLand());
         out.name("may_reject").value(review.mayReject());
-        out.endObject();
+        out.name("commit_count").value(review.commitCount());
+        out.name("commits").beginArray();
+        for (Commit commit : review.commits()) {
+            TreeJson.commit(out, commit);
+        }
+        out.endArray();
     }
 
     private static void text(JsonWriter out, String name, @Nullable Object value) throws IOException {

@@ -9,6 +9,7 @@ import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
 import io.revtree.ConflictValue;
+import io.revtree.SchemaChange;
 import io.revtree.Violation;
 import io.revtree.json.FieldValues;
 import io.revtree.service.FirstChanges;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Writer of the JSON of answers. Each message is written by its own schema. Thread-safe. */
@@ -149,8 +151,28 @@ public final class TreeJson {
         }
     }
 
-    /** Writes the members {@code change_count} and {@code changes}. */
+    /** Writes the member {@code schema_changes}, unless there are none. */
+    public static void schemaChanges(JsonWriter out, List<SchemaChange> changes) throws IOException {
+        if (!changes.isEmpty()) {
+            out.name("schema_changes").beginArray();
+            for (SchemaChange change : changes) {
+                out.beginObject().name("text").value(change.text());
+                out.name("weakens").value(change.weakens()).endObject();
+            }
+            out.endArray();
+        }
+    }
+
+    /** Writes the members {@code schema_changes}, {@code moves}, {@code change_count} and {@code changes}. */
     public void changes(JsonWriter out, FirstChanges changes) throws IOException {
+        schemaChanges(out, changes.schema());
+        if (!changes.moves().isEmpty()) {
+            out.name("moves").beginObject();
+            for (Map.Entry<String, String> move : new TreeMap<>(changes.moves()).entrySet()) {
+                out.name(move.getKey()).value(move.getValue());
+            }
+            out.endObject();
+        }
         out.name("change_count").value(changes.count());
         changes(out, changes.shown());
     }

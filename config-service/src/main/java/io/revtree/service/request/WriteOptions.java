@@ -101,6 +101,12 @@ public record WriteOptions(
                 passage);
     }
 
+    /** Returns these options for an outcome with at most so many changes. */
+    public WriteOptions showing(int max) {
+        return new WriteOptions(
+                message, isDryRun, expect, choices, max, result, ignoresRules, keepsViolations, deadline, passage);
+    }
+
     /**
      * Returns the deadline that the two parameters of a request ask for.
      *

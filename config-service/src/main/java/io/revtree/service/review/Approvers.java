@@ -50,7 +50,8 @@ final class Approvers {
 
     /** Returns whether somebody has the rights of an approver, whoever has made the change. */
     boolean hasRights(Permit approver) {
-        return change.firstChange(Region.ALL, Region.NONE) != null && lackOfRights(approver) == null;
+        return (change.changesSchema() || change.firstChange(Region.ALL, Region.NONE) != null)
+                && lackOfRights(approver) == null;
     }
 
     /** Returns the reason for which somebody cannot approve the change; null if there is none. */

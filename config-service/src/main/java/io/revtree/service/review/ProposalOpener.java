@@ -13,6 +13,7 @@ import io.revtree.Region;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalRecords;
+import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.access.Access;
@@ -126,7 +127,9 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                             preview.conflicts(),
                             preview.violations(),
                             preview.violationCount(),
-                            preview.changeId()));
+                            preview.changeId(),
+                            preview.changes().schema(),
+                            preview.changes().moves()));
         }
         Entry same = withSameChange(entry.build(), preview);
         if (same != null) {
@@ -159,8 +162,10 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         }
         CommitOptions options = CommitOptions.standard().author(wanted.getProposer());
         ReadFilter filter = new ReadFilter(root, permit);
-        Set<String> paths =
-                preview.changes().shown().stream().map(ConfigChange::path).collect(Collectors.toSet());
+        Set<String> paths = preview.changes().shown().stream()
+                .limit(FirstChanges.STANDARD_MAX)
+                .map(ConfigChange::path)
+                .collect(Collectors.toSet());
         return root.proposalRecords().list().stream()
                 .filter(each -> isOpenLike(each, wanted))
                 .map(each -> ProposalView.of(root, permit, each))

@@ -2,16 +2,20 @@ package io.revtree.service.review;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
+import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.NoCommonAncestorException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.proposal.ProposedCommits;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
@@ -46,6 +50,13 @@ record ProposalView(
     static ProposalView of(ConfigRoot root, Permit permit, Entry entry) {
         CommitId head = headOf(root, entry);
         CommitId base = baseOf(root, entry, head);
+        return new ProposalView(permit, entry, head, base, diffOf(root, entry, base, head));
+    }
+
+    /** Returns the view of the change as it was proposed, whatever has become of its branch. */
+    static ProposalView asProposed(ConfigRoot root, Permit permit, Entry entry) {
+        CommitId head = commitId(entry.getHead());
+        CommitId base = commitId(entry.getBase());
         return new ProposalView(permit, entry, head, base, diffOf(root, entry, base, head));
     }
 
@@ -131,7 +142,36 @@ record ProposalView(
         return diff != null && diff.changes().stream().anyMatch(change -> paths.contains(change.path()));
     }
 
+    /** Returns whether the branch changes something readable at or below a place. */
+    boolean changesWithin(ReadFilter filter, String path) {
+        try {
+            return diff != null && !filter.diff(diff).changesWithin(path, 1).isEmpty();
+        } catch (NodeNotFoundException e) { // the schema of this branch lacks the place
+            return false;
+        }
+    }
+
+    /** Returns the change of the branch, for rights that are judged without a merge. */
+    CommitGuard.Change change() {
+        return new CommitGuard.Change() {
+            @Override
+            public boolean changesSchema() {
+                return diff != null && !diff.schemaChanges().isEmpty();
+            }
+
+            @Override
+            public @Nullable String firstChange(Region in, Region notIn) {
+                return diff == null ? null : diff.firstChange(in, notIn);
+            }
+        };
+    }
+
+    /** Returns the proposal with only the status that its record has. */
     Proposal proposal() {
+        return proposal(ProposalRecords.isTakenBack(entry) ? Proposal.Status.TAKEN_BACK : null);
+    }
+
+    Proposal proposal(Proposal.@Nullable Status status) {
         boolean isAllReadable = isAllReadable();
         return new Proposal(
                 entry.getId(),
@@ -143,20 +183,24 @@ record ProposalView(
                 deadline(entry),
                 Proposal.State.valueOf(entry.getState().name()),
                 entry.getState() == Entry.State.OPEN ? null : entry.getEndedBy(),
-                isAllReadable && !entry.getReason().isEmpty() ? entry.getReason() : null,
-                commitId(entry.getCommit()));
+                isAllReadable
+                                && entry.getState() == Entry.State.REJECTED
+                                && !entry.getReason().isEmpty()
+                        ? entry.getReason()
+                        : null,
+                commitId(entry.getCommit()),
+                status);
     }
 
     /** Returns the review of a proposal that has ended. */
-    Review endedReview(ReadFilter filter, int changesMax) {
+    Review endedReview(ConfigRoot root, ReadFilter filter, Proposal.@Nullable Status status, int changesMax) {
         String ended = ended(entry).getMessage();
+        ProposedCommits commits = endedCommits(root);
         return new Review(
-                proposal(),
+                proposal(status),
                 head,
                 base,
-                diff == null
-                        ? Outcome.previewed(new ConfigPreview(List.of(), List.of()), 0)
-                        : changes(filter.diff(diff), changesMax),
+                changes(filter, changesMax),
                 diff != null && !isAllReadable(),
                 entry.getApprovalsList().stream()
                         .map(each -> approval(each, each.getHasCounted() ? null : "the proposal has ended without it"))
@@ -164,7 +208,22 @@ record ProposalView(
                 0,
                 ended,
                 ended,
-                false);
+                false,
+                commits.listed().stream().map(filter::commit).toList(),
+                commits.count());
+    }
+
+    private ProposedCommits endedCommits(ConfigRoot root) {
+        try {
+            return head == null || base == null
+                    ? ProposedCommits.UNKNOWN
+                    : root.proposalRecords()
+                            .commits(
+                                    root.at(head.toString()).commit().id(),
+                                    root.at(base.toString()).commit().id());
+        } catch (RevisionNotFoundException | SchemaMismatchException e) { // no ref holds the two commits
+            return ProposedCommits.UNKNOWN;
+        }
     }
 
     /** Returns the refusal of a request that needs an open proposal. */
@@ -178,11 +237,15 @@ record ProposalView(
         return new RequestException(RequestException.Reason.PROPOSAL_CONFLICT, message);
     }
 
-    /** Returns differences as a dry run without a change id. */
-    static Outcome changes(ConfigDiff shown, int changesMax) {
-        FirstChanges first = new FirstChanges(shown.changes(changesMax), shown.count());
-        return new Outcome(
-                Outcome.Kind.PREVIEWED, null, first, List.of(), List.of(), 0, null, null, null, null, null, List.of());
+    /** Returns the readable differences as a dry run without a change id. */
+    Outcome changes(ReadFilter filter, int changesMax) {
+        Outcome none = Outcome.previewed(new ConfigPreview(List.of(), List.of()), 0);
+        if (diff == null) {
+            return none;
+        }
+        ConfigDiff shown = filter.diff(diff);
+        return none.showing(
+                new FirstChanges(shown.changes(changesMax), shown.count(), shown.schemaChanges(), shown.moves()));
     }
 
     static Review.Approval approval(Approval given, @Nullable String whyVoid) {

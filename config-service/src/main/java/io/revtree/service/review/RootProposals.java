@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.DeadlineException;
 import io.revtree.PreparedCommit;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,10 @@ import org.slf4j.LoggerFactory;
 public final class RootProposals implements Proposals {
 
     private static final int REASON_CHARS_MAX = 2_000;
+
+    /** The greatest number of trial merges for one list. */
+    private static final int TRIALS_MAX = 100;
+
     private static final Logger LOG = LoggerFactory.getLogger(RootProposals.class);
 
     /** The last step of every write, which submits a commit and describes it to the caller. */
@@ -69,14 +75,58 @@ public final class RootProposals implements Proposals {
     }
 
     @Override
-    public List<Proposal> list(boolean hasEnded) {
-        return records.list().stream()
+    public List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus) {
+        String place = path == null ? null : ConfigPath.parse(path).toString();
+        List<ProposalView> views = records.list().stream()
                 .filter(entry -> hasEnded || entry.getState() == Entry.State.OPEN)
                 .sorted(Comparator.comparingLong(Entry::getId).reversed())
-                .map(entry -> ProposalView.brief(root, permit, entry))
-                .filter(ProposalView::exists)
-                .map(ProposalView::proposal)
+                .map(entry ->
+                        place == null ? ProposalView.brief(root, permit, entry) : ProposalView.of(root, permit, entry))
+                .filter(view -> place == null ? view.exists() : view.changesWithin(filter, place))
                 .toList();
+        return hasStatus
+                ? withStatus(views)
+                : views.stream().map(ProposalView::proposal).toList();
+    }
+
+    private List<Proposal> withStatus(List<ProposalView> views) {
+        Map<Long, Proposal.Status> ofOpen = views.stream()
+                .map(ProposalView::entry)
+                .filter(entry -> entry.getState() == Entry.State.OPEN)
+                .sorted(Comparator.comparing(entry -> entry.getApprovalsCount() == 0))
+                .limit(TRIALS_MAX)
+                .collect(Collectors.toMap(Entry::getId, this::statusOfOpen));
+        return views.stream()
+                .map(view -> view.proposal(
+                        view.entry().getState() == Entry.State.OPEN
+                                ? ofOpen.get(view.entry().getId())
+                                : statusOfEnded(view.entry())))
+                .toList();
+    }
+
+    /** A proposal that cannot be tried does not hide the others. Its review tells of the fault. */
+    private Proposal.Status statusOfOpen(Entry entry) {
+        try {
+            return trial(ProposalView.of(root, permit, entry)).status();
+        } catch (ConfigException e) {
+            return Proposal.Status.BLOCKED;
+        }
+    }
+
+    /** The deadline also knows of a rollback that release 0.3 has made, which the entry lacks. */
+    private Proposal.@Nullable Status statusOfEnded(Entry entry) {
+        if (ProposalRecords.isTakenBack(entry)) {
+            return Proposal.Status.TAKEN_BACK;
+        }
+        DeadlineStatus deadline =
+                entry.getWithin() == 0 || entry.getCommit().isEmpty() ? null : deadlineOf(entry.getCommit());
+        return deadline == null
+                ? null
+                : switch (deadline.state()) {
+                    case WAITING, TAKING_BACK -> Proposal.Status.UNCONFIRMED;
+                    case TAKEN_BACK -> Proposal.Status.TAKEN_BACK;
+                    default -> null;
+                };
     }
 
     @Override
@@ -84,7 +134,7 @@ public final class RootProposals implements Proposals {
         ProposalView view = view(id);
         return view.entry().getState() == Entry.State.OPEN
                 ? trial(view).review(changesMax)
-                : view.endedReview(filter, changesMax);
+                : view.endedReview(root, filter, statusOfEnded(view.entry()), changesMax);
     }
 
     @Override
@@ -214,7 +264,9 @@ public final class RootProposals implements Proposals {
         }
         DeadlineStatus status = entry.getWithin() == 0 ? null : deadlineOf(entry.getCommit());
         DeadlineStatus.State state = status == null ? null : status.state();
-        if (state == DeadlineStatus.State.TAKING_BACK || state == DeadlineStatus.State.TAKEN_BACK) {
+        if (ProposalRecords.isTakenBack(entry)
+                || state == DeadlineStatus.State.TAKING_BACK
+                || state == DeadlineStatus.State.TAKEN_BACK) {
             throw ProposalView.conflict("proposal " + entry.getId()
                     + " has landed, and its commit was taken back; propose the change again");
         }

@@ -6,7 +6,6 @@ import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
-import io.revtree.ConfigDiff;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
@@ -16,7 +15,9 @@ import io.revtree.Region;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposedCommits;
 import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.access.Permit;
 import io.revtree.service.filter.ReadFilter;
@@ -56,6 +57,7 @@ final class TrialMerge {
     private final Entry entry;
     private final WriteResults results;
     private final @Nullable CommitId base;
+    private final ProposedCommits commits;
 
     /** The change without the edits of hooks. If there is no merge, it is that of the branch. */
     private final CommitGuard.Change change;
@@ -80,21 +82,21 @@ final class TrialMerge {
         Commit target = root.findBranch(entry.getInto());
         this.results = new WriteResults(
                 filter, target == null ? root.head() : root.at(target.id().toString()));
-        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>(new BranchChange(view.diff()));
-        Set<String> authors = null;
+        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>(view.change());
         if (head == null || target == null) {
             this.base = null;
+            this.commits = ProposedCommits.UNKNOWN;
             obstacle = ProposalView.conflict("branch '"
                     + (head == null ? entry.getBranch() : entry.getInto())
                     + "' does not exist any more" + (head == null ? ", or lacks the proposed commit" : "")
                     + "; bring it back, or reject the proposal");
         } else {
             this.base = ProposalView.mergeBase(root, head, target);
-            authors = root.proposalRecords().authors(head, target.id());
+            this.commits = root.proposalRecords().commits(head, target.id());
             obstacle = run(head, seen);
         }
         this.change = Objects.requireNonNull(seen.get());
-        this.approvers = new Approvers(permit, entry, change, preview.changeId(), authors);
+        this.approvers = new Approvers(permit, entry, change, preview.changeId(), commits.authors());
     }
 
     /** Previews the merge, and returns its obstacle. */
@@ -122,18 +124,6 @@ final class TrialMerge {
         CommitOptions merging = options.withoutKeyring().guardedBy(guard);
         Deadline deadline = ProposalView.deadline(entry);
         return root.branch(entry.getInto()).with(deadline == null ? merging : merging.deadline(deadline));
-    }
-
-    private record BranchChange(@Nullable ConfigDiff diff) implements CommitGuard.Change {
-        @Override
-        public boolean changesSchema() {
-            return false;
-        }
-
-        @Override
-        public @Nullable String firstChange(Region in, Region notIn) {
-            return diff == null ? null : diff.firstChange(in, notIn);
-        }
     }
 
     WriteResults results() {
@@ -223,19 +213,27 @@ final class TrialMerge {
                         preview.conflicts().stream().filter(results::isShown).toList()),
                 preview.violations(),
                 preview.violationCount(),
-                preview.changeId()));
+                preview.changeId(),
+                preview.schemaChanges(),
+                preview.moves()));
+    }
+
+    Proposal.Status status() {
+        if (!preview.conflicts().isEmpty()) {
+            return Proposal.Status.CONFLICTS;
+        } else if (obstacle != null || preview.violationCount() > 0) {
+            return Proposal.Status.BLOCKED;
+        }
+        return approvers.missing() > 0 ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY;
     }
 
     Review review(int changesMax) {
-        ConfigDiff diff = view.diff();
         boolean hasMerged = preview.changeId() != null || !preview.conflicts().isEmpty();
         return new Review(
-                view.proposal(),
+                view.proposal(status()),
                 view.head(),
                 base,
-                hasMerged || diff == null
-                        ? Outcome.previewed(shown(), changesMax)
-                        : ProposalView.changes(filter.diff(diff), changesMax),
+                hasMerged ? Outcome.previewed(shown(), changesMax) : view.changes(filter, changesMax),
                 change.firstChange(Region.ALL, permit.readable()) != null,
                 entry.getApprovalsList().stream()
                         .map(each -> ProposalView.approval(each, approvers.whyVoid(each)))
@@ -243,7 +241,9 @@ final class TrialMerge {
                 approvers.missing(),
                 refusal(() -> checkApproval(null)),
                 refusal(() -> checkLanding(null)),
-                mayReject());
+                mayReject(),
+                commits.listed().stream().map(filter::commit).toList(),
+                commits.count());
     }
 
     private static @Nullable String refusal(Runnable check) {
