@@ -351,12 +351,14 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public ConfigDiff diff(String from, String to) {
         Repository repository = repository();
-        Tree before = repository.tree(repository.find(from));
+        CommitObject first = repository.find(from);
+        Tree before = repository.tree(first);
         CommitObject last = repository.find(to);
         return new ConfigDiff(
                 before,
                 repository.tree(last),
-                () -> repository.schemas().read(last.schema()).secretFields());
+                () -> repository.schemas().read(last.schema()).secretFields(),
+                () -> repository.schemas().pair(first.schema(), last.schema()));
     }
 
     /**
@@ -374,7 +376,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
                 ? new ConfigDiff(
                         sides.from(),
                         sides.to(),
-                        () -> repository.schemas().read(sides.schema()).secretFields())
+                        () -> repository.schemas().read(sides.schema()).secretFields(),
+                        () -> sides.schemas(repository, outcome.previous()))
                 : diff(outcome.previous().toString(), outcome.commit().id().toString());
     }
 
@@ -1047,7 +1050,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
-            settings = settings.withCheck((commit, out) -> check.check(new ProposedCommit(commit), out));
+            settings = settings.withCheck((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
             return this;
         }
 

@@ -7,6 +7,7 @@ import io.revtree.index.HistoryIndex;
 import io.revtree.index.SpanSizes;
 import io.revtree.ledger.Ledger;
 import io.revtree.ledger.Ledgers;
+import io.revtree.proposal.ProposalRecords;
 import io.revtree.repository.Repository;
 
 /** The parts that a root shares with all its branches. Thread-safe. */
@@ -24,6 +25,7 @@ record RootParts(
         Ledgers ledgers = new Ledgers(repository, branches, views);
         StoredFolders folders = new StoredFolders(repository);
         Deadlines deadlines = new Deadlines(repository, branches, ledgers, (branch, commit, wayBack) -> {
+            ProposalRecords.takenBack(repository, commit);
             folders.takenBack(branch, commit, wayBack);
             ledgers.follow(branch);
         });

@@ -209,10 +209,12 @@ class ChangingRulesTest {
                         "~ field changing.Estate.floors = 5: rule is (buf.validate.field).uint32 = {gte: 1, lte: 3};"
                                 + " was (buf.validate.field).uint32 = {lte: 9}",
                         "~ field changing.Room.size = 2: rule is none;"
-                                + " was (buf.validate.field).uint32 = {gte: 1, lte: 100}",
+                                + " was (buf.validate.field).uint32 = {gte: 1, lte: 100}"
+                                + " [may weaken a rule or a secret]",
                         "~ extension changing.even = 1801: rule is (buf.validate.predefined).cel = {id: \"even\","
                                 + " expression: \"true\"}; was (buf.validate.predefined).cel = {id: \"even\","
-                                + " expression: \"this % 2u == 0u\"}");
+                                + " expression: \"this % 2u == 0u\"}"
+                                + " [may weaken a rule or a secret]");
         upgrade("main", newer);
 
         assertThat(enforced()).containsExactly("required", "short", "uint32.lte");

@@ -66,7 +66,7 @@ public record Outcome(
         return new Outcome(
                 Kind.PREVIEWED,
                 null,
-                FirstChanges.of(preview.changes(), changesMax),
+                FirstChanges.of(preview, changesMax),
                 preview.conflicts(),
                 preview.violations(),
                 preview.violationCount(),
@@ -76,6 +76,23 @@ public record Outcome(
                 null,
                 null,
                 List.of());
+    }
+
+    /** Returns this outcome with another selection of its changes. */
+    public Outcome showing(FirstChanges some) {
+        return new Outcome(
+                kind,
+                commit,
+                some,
+                conflicts,
+                violations,
+                violationCount,
+                changeId,
+                undone,
+                result,
+                deadline,
+                proposal,
+                reliesOn);
     }
 
     /** Returns this outcome as that of an undo. */

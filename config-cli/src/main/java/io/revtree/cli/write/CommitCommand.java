@@ -15,6 +15,7 @@ import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.confirm.DeadlineOptions;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.ProposalLines;
+import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
@@ -222,6 +223,7 @@ public abstract class CommitCommand extends ServiceCommand {
     private void printPreview(Outcome preview, TreeConnection tree, Output out) {
         // The id comes first, since a pager or a closed pipe may end the command before its last change.
         ExpectOption.tell(preview.changeId(), terminal());
+        SchemaLines.print(preview.changes().schema(), out);
         preview.changes().shown().forEach(tree.changeLines(out, false)::print);
         if (!preview.conflicts().isEmpty()) {
             throw new MergeConflictException(preview.conflicts());
@@ -229,7 +231,7 @@ public abstract class CommitCommand extends ServiceCommand {
         if (!preview.violations().isEmpty()) {
             throw new RuleViolationException(preview.violations(), preview.violationCount());
         }
-        if (preview.changes().count() == 0) {
+        if (preview.changes().isEmpty()) {
             note("nothing would change");
         }
     }

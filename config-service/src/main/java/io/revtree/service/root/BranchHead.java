@@ -35,6 +35,7 @@ import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.review.ProposalBranches;
 import io.revtree.service.review.ProposalOpener;
 import io.revtree.service.value.NodeValues;
 import io.revtree.status.Deadline;
@@ -194,6 +195,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
     }
 
     private CommitOptions guard(WriteOptions options) {
+        ProposalBranches.check(root, filter.permit(), branch());
         return ProposalOpener.guard(filter.permit(), branch(), options.passage())
                 .options();
     }
@@ -360,6 +362,6 @@ final class BranchHead extends SnapshotState implements TreeHead {
     /** Reads the first changes into memory, and only counts the others. */
     static FirstChanges first(ConfigDiff diff, int max) {
         List<ConfigChange> first = diff.changes(max);
-        return new FirstChanges(first, first.size() < max ? first.size() : diff.count());
+        return new FirstChanges(first, first.size() < max ? first.size() : diff.count(), diff.schemaChanges());
     }
 }

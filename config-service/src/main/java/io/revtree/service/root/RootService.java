@@ -35,6 +35,7 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.review.ProposalBranches;
 import io.revtree.service.review.RootProposals;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
@@ -92,6 +93,7 @@ public final class RootService implements TreeService {
         }
         try {
             new RefRights(root, caller).checkBranch(name);
+            ProposalBranches.check(root, caller, name);
             return true;
         } catch (RequestException e) {
             return false;
@@ -144,13 +146,16 @@ public final class RootService implements TreeService {
         ConfigDiff diff = diff(request, mergeBase);
         String path = request.path();
         if (path == null) {
-            return new Comparison(diff::forEach, mergeBase);
+            return new Comparison(diff::forEach, mergeBase, diff.schemaChanges());
         }
         String place = diff.canonicalPath(path).toString();
         if (filter.hides()) {
             requireInEither(place, orBranch(request.to()), request.from());
         }
-        return new Comparison(action -> diff.forEachWithin(place, action), mergeBase);
+        return new Comparison(
+                action -> diff.forEachWithin(place, action),
+                mergeBase,
+                place.equals("/") ? diff.schemaChanges() : List.of());
     }
 
     /** Refuses a path that may not be read. It is spelled by one of the two schemas. */
@@ -249,6 +254,7 @@ public final class RootService implements TreeService {
         RefRights rights = new RefRights(root, permit);
         if (kind == RefKind.BRANCH) {
             rights.checkNewBranch(name);
+            ProposalBranches.check(root, permit, name);
         } else {
             rights.checkNewTag(name);
         }
@@ -263,6 +269,7 @@ public final class RootService implements TreeService {
             permit.requireAdmin("delete a tag");
         } else if (permit.isByRules()) {
             new RefRights(root, permit).checkBranch(name);
+            ProposalBranches.check(root, permit, name);
         }
         new Refs(root, kind).delete(name, condition);
     }
