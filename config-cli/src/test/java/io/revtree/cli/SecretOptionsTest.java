@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -176,5 +177,22 @@ class SecretOptionsTest {
         assertThat(upgrade.get().code()).isZero();
         assertThat(revtree.run("schema").out())
                 .contains(Keyring.read(key.file()).publicKey());
+    }
+
+    @Test
+    void sealDropsOnlyAByteOrderMarkAndTheEndOfASingleLine() {
+        String key = file(key("lab.key"));
+        init("", "--secret", "User.password", "--seal-with", key).commit();
+        revtree.run("add", "/users", "name=ann").commit();
+
+        Map.of("\uFEFFone\r\n", "one", "one\ntwo\n", "one\\ntwo\\n", "\uFEFFone\r\ntwo\r\n", "one\\r\\ntwo\\r\\n")
+                .forEach((input, json) -> {
+                    String text = revtree.runWith(input, "seal", "/users/ann", "password")
+                            .out();
+                    revtree.run("set", "/users/ann", "password=" + text).succeeds();
+                    assertThat(revtree.run("get", "/users/ann", "--reveal", "--key-file", key)
+                                    .out())
+                            .contains('"' + json + '"');
+                });
     }
 }

@@ -12,7 +12,9 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
 import io.revtree.service.value.NodeValues;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Seal (encrypt) stdin for one secret field.",
             "The command prints the sealed text, for a file or for set. Nothing is committed.",
-            "On a terminal, the value is asked for and not shown. A string loses one newline at its end; bytes stay as they are.",
+            "On a terminal, the value is asked for and not shown. A string loses a byte order mark, and its line end if it has only one line; bytes stay as they are.",
             "The text is valid only at this field of this node, which need not exist yet. No private key is needed."
         },
         footer = {
@@ -32,6 +34,9 @@ import picocli.CommandLine.Parameters;
             "  revtree seal /devices/olt-01 tls.private_key < key.pem"
         })
 public final class SealCommand extends ServiceCommand {
+
+    private static final ByteString BYTE_ORDER_MARK = ByteString.fromHex("efbbbf");
+    private static final Pattern ONE_LINE = Pattern.compile("([^\r\n]*+)\r?\n");
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The node.")
     private String path = "";
@@ -48,7 +53,7 @@ public final class SealCommand extends ServiceCommand {
             boolean isBytes = SecretField.isBytes(tree.head(), path, place);
             ByteString value = ByteString.copyFrom(
                     SecretInput.read(terminal(), Text.plain(path + " " + place) + ": ", TreeHead.SEALED_BYTES_MAX));
-            value = isBytes ? value : withoutLineEnd(value);
+            value = isBytes ? value : asString(value);
             if (value.isEmpty()) {
                 throw new CommandFault(
                         "the value is empty, and an empty secret is not sealed; give the value on stdin");
@@ -61,12 +66,10 @@ public final class SealCommand extends ServiceCommand {
         }
     }
 
-    private static ByteString withoutLineEnd(ByteString text) {
-        for (String end : List.of("\r\n", "\n")) {
-            if (text.endsWith(ByteString.copyFromUtf8(end))) {
-                return text.substring(0, text.size() - end.length());
-            }
-        }
-        return text;
+    /** Drops the additions of editors and of {@code echo}. A text of several lines, such as a key file, needs its last line end. */
+    private static ByteString asString(ByteString input) {
+        ByteString text = input.startsWith(BYTE_ORDER_MARK) ? input.substring(BYTE_ORDER_MARK.size()) : input;
+        Matcher line = ONE_LINE.matcher(text.toString(StandardCharsets.ISO_8859_1));
+        return line.matches() ? text.substring(0, line.end(1)) : text;
     }
 }
