@@ -44,6 +44,7 @@ class ErrorWordingTest {
             config.endpoints=x  | config.endpoints is a list; write 'config.endpoints=["…"]'
             vendr=hunter2       | access.Adapter has no field vendr; did you mean vendor?
             vendor:hunter2      | an argument does not have the form FIELD=VALUE
+            config.a\\.b=hunter2 | is a malformed field path; write a key with dots as in labels["a.b"]
             aHVudGVyMg==        | an argument does not name a field of access.Adapter
             """)
     void anAssignmentIsRefusedWithItsRemedy(String assignment, String error) {

@@ -29,6 +29,10 @@ public record Assignment(String written, FieldPath path, String value) {
     private static final String UNQUOTED = "an argument does not have the form FIELD=VALUE, as in vlan=7 or"
             + " routes[name=web].cluster=a; it is not shown, since it may be a secret";
 
+    private static final String MALFORMED =
+            "the FIELD of an argument FIELD=VALUE is a malformed field path; write a key with dots as in"
+                    + " labels[\"a.b\"], and an element as in routes[name=web].cluster; it is not shown, since it may be a secret";
+
     /** A field path without the characters that suggest a value which has run into it, as in {@code password:x}. */
     private static final Pattern PLAIN_PATH = Pattern.compile("(?:[\\w.@-]++|\\[[^\\]]*+])++");
 
@@ -47,7 +51,9 @@ public record Assignment(String written, FieldPath path, String value) {
         try {
             return split(argument, type, codec);
         } catch (RequestException e) {
-            throw codec.hasSecrets(type) ? new RequestException(e.reason(), UNQUOTED) : e;
+            throw codec.hasSecrets(type)
+                    ? new RequestException(e.reason(), argument.indexOf('=') < 1 ? UNQUOTED : MALFORMED)
+                    : e;
         }
     }
 
