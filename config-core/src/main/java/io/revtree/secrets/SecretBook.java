@@ -43,6 +43,11 @@ public final class SecretBook {
         return schema.hasSecrets() ? secrets(id, schema, contexts.apply(id)) : null;
     }
 
+    /** Returns the secrets of a schema, also if it has none. */
+    public TreeSecrets ofAny(BlobId id) {
+        return secrets(id, schemas.apply(id), contexts.apply(id));
+    }
+
     private synchronized TreeSecrets secrets(BlobId id, TreeSchema schema, TreeContext context) {
         TreeSecrets secrets = recent.compute(
                 id,

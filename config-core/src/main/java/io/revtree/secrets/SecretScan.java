@@ -66,7 +66,16 @@ final class SecretScan {
 
     /** Returns the fields with the new values; the same array if none differs. */
     byte[] result() {
-        byte[] changed = message(place.type().descriptor(), 0, own.length, SecretPath.NODE, false, 0);
+        return scanned(false);
+    }
+
+    /** Returns the result as if all fields were marked. */
+    byte[] resultOfAllFields() {
+        return scanned(true);
+    }
+
+    private byte[] scanned(boolean isSecret) {
+        byte[] changed = message(place.type().descriptor(), 0, own.length, SecretPath.NODE, isSecret, 0);
         return changed == null ? own : changed;
     }
 

@@ -32,7 +32,7 @@ final class SecretNotes {
         if (!changes.unmarked().isEmpty()) {
             notes.accept(
                     "sealed values of " + some(changes.unmarked())
-                            + " stay sealed, and are not revealed without the mark; set them again to store them in plain text");
+                            + " stay sealed, and are not revealed without the mark; set them again to store them in plain text. Until then, a reconciler fails each target that needs one");
         }
     }
 
