@@ -3,6 +3,7 @@ package io.revtree.cli.admin.schema;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.ChangeId;
+import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPreview;
@@ -30,6 +31,8 @@ import io.revtree.cli.proto.SchemaFolder;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.folder.FolderStatus;
+import io.revtree.folder.Folders;
 import io.revtree.schema.ChildRoutes;
 import io.revtree.schema.SchemaText;
 import io.revtree.store.KvStore;
@@ -43,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -315,7 +319,8 @@ public final class SchemaCommand extends ServiceCommand {
             if (ConfigRoot.formatVersion(store) > 1) {
                 noteLockedOut(stored, result);
             }
-            stored.changesTo(newer).forEach(out::line);
+            List<String> changes = stored.changesTo(newer);
+            changes.forEach(out::line);
             merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
             if (!stored.hasRules()) {
                 rules.noteIdleRules(newer, this::note);
@@ -329,6 +334,9 @@ public final class SchemaCommand extends ServiceCommand {
                 sealing.tellPlanned(this::note);
             } else {
                 sealing.tellCommitted(root, branch, outcome, this::note);
+                if (changes.stream().anyMatch(line -> line.contains("is now called"))) {
+                    noteFolders(root.folders(), outcome.commit().id());
+                }
             }
         } catch (RuleViolationException e) {
             e.violations().forEach(new ViolationLines(out)::print);
@@ -339,6 +347,18 @@ public final class SchemaCommand extends ServiceCommand {
             ExpectOption.tell(e.preview().changeId(), terminal());
             throw e;
         }
+    }
+
+    /** Tells how to bring new names to the files of each folder. */
+    private void noteFolders(Folders folders, CommitId commit) {
+        folders.list().stream()
+                .map(FolderStatus::name)
+                .distinct()
+                .forEach(name -> note("the files of the folder " + name
+                        + " may have the old names; rename them there, or export it again with --force"
+                        + folders.patterns(name, commit).stream()
+                                .map(pattern -> " --split '" + pattern + "'")
+                                .collect(Collectors.joining())));
     }
 
     /** Returns the keys that open the stored secrets: those of --seal-with if they do, else those of --key-file. */
