@@ -9,6 +9,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
+import io.revtree.SealedText;
 import io.revtree.ShiftedElementException;
 import io.revtree.service.Place;
 import io.revtree.service.request.RequestException;
@@ -59,6 +60,7 @@ final class FieldUndoing implements UndoEdits {
     private @Nullable NestedValue value;
     private String whyNoOlder = "no commit that is kept has changed it";
     private @Nullable Commit undone;
+    private @Nullable ConfigTransaction edits;
 
     /**
      * Creates the edit for a transaction that begins at a state.
@@ -86,6 +88,7 @@ final class FieldUndoing implements UndoEdits {
         NestedValue place = NodeValues.own(NodeValues.of(schema, node), field);
         NestedValue unused = NodeValues.toEdit(NodeValues.of(schema, node), field);
         value = place;
+        edits = transaction;
         Change change;
         try (Stream<Commit> log = head.logOfOwnFields(path)) {
             change = newestNotUndone(log.iterator());
@@ -111,11 +114,21 @@ final class FieldUndoing implements UndoEdits {
                     && !change(target, log).commit.id().toString().equals(mark.group(1))) {
                 target++;
             }
-            if (!has(target, log) || !isEqual(change(target, log).before, change.after)) {
+            if (!has(target, log) || !takesBackAll(change, change(target, log))) {
                 return change; // it was cherry-picked from another branch, or took back only a part of the value
             }
             i = target;
         }
+    }
+
+    /** Returns whether an undo has left the value as it was before a change. If it has sealed old secrets anew, only its mark tells. */
+    private static boolean takesBackAll(Change undo, Change undone) {
+        String left = undo.after.toString();
+        String mark = "Undoes " + undone.commit.id();
+        boolean hasSecret = left.contains(SealedText.PREFIX) || left.contains(SealedText.PREFIX_BASE64);
+        boolean isWhole = Stream.of(" at ", " in " + undo.after.path() + " of ")
+                .anyMatch(place -> undo.commit.message().contains(mark + place));
+        return isEqual(undone.before, undo.after) || (hasSecret && isWhole);
     }
 
     private Change change(int rank, Iterator<Commit> log) {
@@ -181,11 +194,13 @@ final class FieldUndoing implements UndoEdits {
         return !Place.of(head.get("/").getDescriptorForType(), place.above()).isContainer();
     }
 
-    /** Returns the node in a state, with the type that it has in the head. */
+    /** Returns the node in a state, with the type that it has in the head. Secrets that were only sealed anew are as in the head. */
     private Message read(ConfigSnapshot state) {
         try {
             return node.newBuilderForType()
-                    .mergeFrom(state.get(path).toByteString())
+                    .mergeFrom(Objects.requireNonNull(edits)
+                            .recall(path, state.commit().id().toString())
+                            .toByteString())
                     .buildPartial();
         } catch (InvalidProtocolBufferException e) {
             throw refusal("its earlier value does not fit the present schema");

@@ -61,7 +61,7 @@ final class Undoing implements UndoEdits {
                     undone = next;
                     return;
                 }
-                // Either all that it did is undone at places below, or it stands for pruned commits.
+                // It only sealed secrets anew, or is undone at places below, or stands for pruned commits.
                 if (followsPruned(next)) {
                     throw refusal(path + ": the commit that changed it last was pruned");
                 }
