@@ -35,6 +35,16 @@ public interface CommitGuard {
         return "";
     }
 
+    /**
+     * Returns the branch with which the author may catch up. The change of a merge then lacks the nodes and the schema that come
+     * unchanged from there, unless the author's branch has changed them since the merge base. It is called only for merges.
+     *
+     * @return the name of the branch; null by default, for none
+     */
+    default @Nullable String upstream() {
+        return null;
+    }
+
     /** The change that a guard judges. */
     interface Change {
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -228,10 +229,10 @@ public final class CommitOptions {
                 leniency,
                 keyLimits,
                 deadline,
-                new Guard(rights.visible().set(), judge, rights.note(), Set.of()));
+                new Guard(rights.visible().set(), judge, rights.note(), rights::upstream, Set.of()));
     }
 
-    private record GuardedChange(Tree before, Tree after, boolean changesSchema, Set<ConfigPath> skipped)
+    private record GuardedChange(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped)
             implements CommitGuard.Change {
 
         @Override

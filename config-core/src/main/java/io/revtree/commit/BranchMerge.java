@@ -112,7 +112,8 @@ public final class BranchMerge implements CommitAttempt {
                         .orThrow()
                         .seal(),
                 from,
-                schema);
+                schema,
+                false);
     }
 
     /** Returns the merge bases. Without the last search, an old branch would never catch up with a busy one. */

@@ -36,7 +36,7 @@ public sealed interface BranchUpdate {
     /** Returns the same update with another tree. A fast-forward becomes a merge, since its commit has its own tree. */
     default BranchUpdate with(Tree other) {
         if (this instanceof Merge merge) {
-            return new Merge(other, merge.merged, merge.schema);
+            return new Merge(other, merge.merged, merge.schema, merge.catchesUp);
         }
         if (this instanceof Settlement settlement) {
             return new Settlement(other, settlement.merged, settlement.body);
@@ -47,7 +47,7 @@ public sealed interface BranchUpdate {
         if (this instanceof Upgrade) {
             return new Upgrade(other);
         }
-        return this instanceof FastForward forward ? new Merge(other, forward.to, null) : new Change(other);
+        return this instanceof FastForward forward ? new Merge(other, forward.to, null, false) : new Change(other);
     }
 
     /**
@@ -79,8 +79,9 @@ public sealed interface BranchUpdate {
      * @param tree the tree of the commit
      * @param merged the second parent
      * @param schema the schema of the commit; null if the second parent descends from the head
+     * @param catchesUp whether it is a {@link CatchUp}
      */
-    record Merge(Tree tree, CommitObject merged, @Nullable BlobId schema) implements BranchUpdate {}
+    record Merge(Tree tree, CommitObject merged, @Nullable BlobId schema, boolean catchesUp) implements BranchUpdate {}
 
     /**
      * Fast-forward to an existing commit that has the head among its first-parent ancestors.

@@ -107,8 +107,19 @@ final class Drafter {
                         ? after.context()
                         : stored;
         Tree known = landed.get().tree();
-        guard.judgeCommit(base.tree().in(types, known), after.in(types, known), changesSchema);
-        return update.with(after);
+        Tree was = base.tree().in(types, known);
+        Tree now = after.in(types, known);
+        CommitObject merged = update.secondParent();
+        CatchUp catchUp = merged == null
+                ? null
+                : CatchUp.of(repository, guard.upstream().get(), landed.get().commit(), merged);
+        if (merged == null || catchUp == null) {
+            guard.judgeCommit(was, now, changesSchema);
+            return update.with(after);
+        }
+        guard.judge().judge(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
+        return new BranchUpdate.Merge(
+                after, merged, update instanceof BranchUpdate.Merge merge ? merge.schema() : null, true);
     }
 
     /** Returns the id of the change that a draft makes. */
@@ -192,6 +203,9 @@ final class Drafter {
                         base.tree().in(secrets.context(), landed.get().tree()));
         if (update instanceof BranchUpdate.Merge merge) {
             repository.noteSource(info.sealing(), merge.merged());
+            if (merge.catchesUp()) {
+                info.sealing().catchUp();
+            }
         }
         SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
                 .of(

@@ -133,7 +133,7 @@ public final class SecretCheck {
             case MOVED ->
                 isOld(value)
                         ? null
-                        : "was sealed for another node or field; give the plain value, or seal it for this place with revtree seal";
+                        : "was sealed for another node or field; seal the value for this place with revtree seal. To rename a node, use revtree mv, and export its files again";
             case RETIRED -> ofRetired(value);
         };
         if (problem != null) {
@@ -147,12 +147,15 @@ public final class SecretCheck {
         if (sealing.isWritten(value)) {
             return keys + "; export the file again, or seal the value anew with revtree seal";
         }
-        boolean isAdmitted = leniency != Leniency.NONE || sealing.admitsRetiredKeys() || (!changesKey && isOld(value));
+        boolean isAdmitted = leniency != Leniency.NONE
+                || sealing.admitsRetiredKeys()
+                || sealing.catchesUp()
+                || (!changesKey && isOld(value));
         return isAdmitted
                 ? null
                 : keys + ", and " + sealing.whyNotAgain(secrets, value)
                         + (sealing.keys().areWithheldFrom(value)
-                                ? ". For a proposal, first merge its target into its branch"
+                                ? " (in a proposal, after merging its target)"
                                 : "; if its key is lost, go on with --keep-violations");
     }
 

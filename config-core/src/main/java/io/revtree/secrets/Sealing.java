@@ -34,12 +34,16 @@ public final class Sealing {
 
     private volatile boolean admitsRetiredKeys;
     private volatile boolean choosesKey;
+    private volatile boolean catchesUp;
 
     private static final class Memory {
         final Map<ByteString, Made> byText = new HashMap<>();
 
         /** The texts that were made for a key, a place and a value, so that a new try on another head encrypts nothing. */
         final Map<List<Object>, ByteString> byOrigin = new HashMap<>();
+
+        /** The texts of retired keys that history has brought, by the texts that replace them. */
+        final Map<ByteString, ByteString> renewed = new HashMap<>();
 
         final Map<ByteString, ByteString> revealed = new HashMap<>();
         final Set<ByteString> writtenRetired = new HashSet<>();
@@ -75,6 +79,18 @@ public final class Sealing {
         choosesKey = true;
     }
 
+    /**
+     * Lets a working branch keep texts of retired keys when it merges a new key. Without the private key, its owner can only set them
+     * anew, and that takes the new key. The merge back refuses them.
+     */
+    public void catchUp() {
+        catchesUp = true;
+    }
+
+    public boolean catchesUp() {
+        return catchesUp;
+    }
+
     public boolean admitsRetiredKeys() {
         return admitsRetiredKeys;
     }
@@ -108,6 +124,9 @@ public final class Sealing {
             return null;
         }
         ByteString text = seal(secrets, place.holding(plain));
+        if (earlier == null && !choosesKey && old.equals(place)) {
+            memory().renewed.put(text, old.bytes());
+        }
         noteBreaches(text, earlier == null ? List.of() : earlier.breaches());
         return text;
     }
@@ -193,14 +212,20 @@ public final class Sealing {
         return memory().writtenRetired.contains(retired.bytes());
     }
 
-    /** Returns the later of two sealed trees with one value for all secrets that this commit has sealed. */
+    /**
+     * Returns the later of two sealed trees with one value for all secrets that this commit has sealed. A text that it has only given
+     * the present key is as it came, so that a proposal has one change id for callers with and without the private key.
+     */
     public synchronized Tree blanked(TreeSecrets secrets, Tree before, Tree after) {
         Map<ByteString, Made> made = memory().byText;
+        Map<ByteString, ByteString> renewed = memory().renewed;
         return made.isEmpty()
                 ? after
                 : secrets.replaced(
                         after,
                         secrets.changes(before, after),
-                        value -> made.containsKey(value.bytes()) ? NEW_SECRET : value.bytes());
+                        value -> made.containsKey(value.bytes())
+                                ? renewed.getOrDefault(value.bytes(), NEW_SECRET)
+                                : value.bytes());
     }
 }

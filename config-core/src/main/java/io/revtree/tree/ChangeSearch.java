@@ -5,6 +5,7 @@ import io.revtree.schema.ChildField;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for the first difference of two trees in some places. No other place is compared. */
@@ -26,6 +27,12 @@ public final class ChangeSearch {
      * @param skipped places that do not count
      */
     public static @Nullable ConfigPath first(Tree from, Tree to, NodeSet in, NodeSet notIn, Set<ConfigPath> skipped) {
+        return first(from, to, in, notIn, skipped::contains);
+    }
+
+    /** Searches in the same way, with a test for the places that do not count. */
+    public static @Nullable ConfigPath first(
+            Tree from, Tree to, NodeSet in, NodeSet notIn, Predicate<ConfigPath> skipped) {
         Scope root = notIn == NodeSet.ALL
                 ? null
                 : Scope.of(
@@ -48,10 +55,10 @@ public final class ChangeSearch {
      * @param in null if every node here is searched
      * @param notIn null if none is left out
      */
-    private record Scope(@Nullable SetState in, @Nullable SetState notIn, Set<ConfigPath> skipped)
+    private record Scope(@Nullable SetState in, @Nullable SetState notIn, Predicate<ConfigPath> skipped)
             implements DiffScope {
 
-        static @Nullable Scope of(@Nullable SetState in, @Nullable SetState notIn, Set<ConfigPath> skipped) {
+        static @Nullable Scope of(@Nullable SetState in, @Nullable SetState notIn, Predicate<ConfigPath> skipped) {
             return (in == null || in.isTouched()) && (notIn == null || !notIn.isAll())
                     ? new Scope(in, notIn, skipped)
                     : null;
@@ -72,7 +79,7 @@ public final class ChangeSearch {
 
         @Override
         public void accept(NodeChange change) {
-            if ((in == null || in.isChanged()) && (notIn == null || !notIn.has()) && !skipped.contains(change.path())) {
+            if ((in == null || in.isChanged()) && (notIn == null || !notIn.has()) && !skipped.test(change.path())) {
                 throw new FoundException(change.path());
             }
         }

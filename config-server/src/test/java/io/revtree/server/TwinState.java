@@ -110,6 +110,11 @@ record TwinState(
         CommitId start = Objects.requireNonNull(from == null ? branches.get(target) : from)
                 .id();
         Set<String> nodes = changedNodes(twin, start, to.id());
+        if (to.parents().size() == 2 && !branch.equals("main")) {
+            nodes.removeAll(caughtUp(twin, to).stream()
+                    .filter(node -> owner != null || !rules.isProtected(branch, node))
+                    .toList());
+        }
         assertThat(nodes).as("the changed nodes of " + branch).allMatch(node -> rules.mayWrite(target, node));
         if (owner == null && !request.names("rollback") && !hasApprovedLanding(after, to)) {
             assertThat(nodes).as("the changed nodes of " + branch).noneMatch(node -> rules.isProtected(branch, node));
@@ -117,6 +122,18 @@ record TwinState(
         assertThat(twin.root().mergeBase(start.toString(), to.id().toString()).id())
                 .as("the commit that the new head of " + branch + " descends from")
                 .isEqualTo(start);
+    }
+
+    /** Returns the nodes that a merge takes unchanged from main, and that its branch had left alone. */
+    private static Set<String> caughtUp(Twin twin, Commit merge) {
+        CommitId ours = merge.parents().get(0);
+        CommitId main =
+                twin.root().mergeBase("main", merge.parents().get(1).toString()).id();
+        CommitId base = twin.root().mergeBase(ours.toString(), main.toString()).id();
+        Set<String> nodes = changedNodes(twin, base, main);
+        nodes.removeAll(changedNodes(twin, base, ours));
+        nodes.removeAll(changedNodes(twin, main, merge.id()));
+        return nodes;
     }
 
     private boolean hasApprovedLanding(TwinState after, Commit commit) {

@@ -87,9 +87,11 @@ public final class AccessRules implements AccessPolicy {
 
     @Override
     public Set<String> namedBranches() {
-        return rules.stream()
-                .flatMap(rule -> rule.grant.branches().stream())
-                .filter(name -> !name.contains("*"))
-                .collect(Collectors.toUnmodifiableSet());
+        return branchPatterns().stream().filter(name -> !name.contains("*")).collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Set<String> branchPatterns() {
+        return rules.stream().flatMap(rule -> rule.grant.branches().stream()).collect(Collectors.toUnmodifiableSet());
     }
 }

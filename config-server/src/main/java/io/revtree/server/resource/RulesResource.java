@@ -7,6 +7,7 @@ import io.revtree.server.http.Call;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.StreamedList;
 import io.revtree.service.TreeState;
+import io.revtree.service.access.Permit;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.value.NodeValues;
 import io.revtree.value.NestedValue;
@@ -51,7 +52,7 @@ final class RulesResource {
                     out.endObject();
                     out.name("from").beginArray();
                     if (!from.isEmpty()) {
-                        outgoing(out, from, state, path);
+                        outgoing(out, from, state, path, call.permit());
                     }
                     out.endArray();
                     if (isOutgoingOnly) {
@@ -71,13 +72,14 @@ final class RulesResource {
         return call.parameters().number("limit", Integer.MAX_VALUE, 0, Integer.MAX_VALUE);
     }
 
-    private static void outgoing(JsonWriter out, List<Reference> references, TreeState state, String path)
+    private static void outgoing(
+            JsonWriter out, List<Reference> references, TreeState state, String path, Permit permit)
             throws IOException {
         NestedValue node = NodeValues.of(state.schema(), state.get(path, 0));
         for (Reference reference : references) {
             String pointer = node.at(NodeValues.path(reference.field())).pointer();
             begin(out, reference).name("pointer").value(pointer);
-            if (!state.exists(reference.target())) {
+            if (permit.mayRead(state.commit().id(), reference.target()) && !state.exists(reference.target())) {
                 out.name("dangling").value(true);
             }
             out.endObject();

@@ -40,4 +40,14 @@ public interface AccessPolicy {
     default Set<String> namedBranches() {
         return Set.of();
     }
+
+    /**
+     * Returns the {@linkplain Grant#branches branches} in the rules of any caller, such as {@code team/*}. A tag whose name matches one,
+     * other than {@code *} alone, needs the right to create a branch with that name. It is called once.
+     *
+     * @return the patterns; none by default
+     */
+    default Set<String> branchPatterns() {
+        return Set.of();
+    }
 }

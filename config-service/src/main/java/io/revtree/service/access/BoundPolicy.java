@@ -19,6 +19,7 @@ final class BoundPolicy {
 
     private final Patterns patterns;
     private final Set<String> namedBranches;
+    private final Set<String> branchPatterns;
     private final List<Bound> protections;
     private final Map<List<Grant>, Rights> byGrants = new ConcurrentHashMap<>();
     private final Map<String, Last> byCaller = new ConcurrentHashMap<>();
@@ -34,6 +35,7 @@ final class BoundPolicy {
         this.protections = policy.protections().stream()
                 .map(each -> new Bound(each, compiled(() -> patterns.region(each.paths()))))
                 .toList();
+        this.branchPatterns = Set.copyOf(policy.branchPatterns());
         this.namedBranches = new HashSet<>(policy.namedBranches());
         protections.forEach(each -> namedBranches.add(each.protection.branch()));
     }
@@ -60,6 +62,11 @@ final class BoundPolicy {
                                 .filter(each -> each.protection.holdsOn(name))
                                 .map(each -> new Permit.Protected(each.region, each.protection.approvals()))
                                 .toList());
+    }
+
+    boolean matches(String branch) {
+        return branchPatterns.stream()
+                .anyMatch(pattern -> !pattern.replace("*", "").isEmpty() && BranchNames.matches(pattern, branch));
     }
 
     boolean names(String branch) {

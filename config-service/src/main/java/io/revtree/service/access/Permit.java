@@ -1,7 +1,11 @@
 package io.revtree.service.access;
 
+import io.revtree.CommitId;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
 import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.request.RequestException;
@@ -78,6 +82,18 @@ public final class Permit {
         return readable() == Region.ALL || readable().extent(access.root().head(), "/") == Region.Extent.ALL;
     }
 
+    /** Returns whether the caller may read the own fields of a node, whose path the schema of a commit spells. */
+    public boolean mayRead(CommitId commit, String path) {
+        try {
+            return readable() == Region.ALL
+                    || readable()
+                            .extent(access.root().at(commit.toString()), path)
+                            .hasPlace();
+        } catch (InvalidPathException | NodeNotFoundException e) {
+            return true; // the schema alone shows that there is no such node
+        }
+    }
+
     /** Returns the nodes that the caller may change on a branch; {@link Region#NONE} if it may not write there. */
     public Region writable(String branch) {
         return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.writable(branch);
@@ -93,6 +109,11 @@ public final class Permit {
         return rights != null ? rights.revealable : caller.ceiling() == Ceiling.ADMIN ? Region.ALL : Region.NONE;
     }
 
+    /** Returns options whose commits use the private key only for the secrets that the caller may reveal. */
+    public CommitOptions limitingKey(CommitOptions options) {
+        return options.keyringWithin(revealable()).keyringWithin(readable());
+    }
+
     public Region approvable() {
         return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.approvable;
     }
@@ -105,6 +126,22 @@ public final class Permit {
     /** Returns whether a rule or a protection names a branch without a wildcard. */
     public boolean isNamed(String branch) {
         return policy != null && policy.names(branch);
+    }
+
+    /** Returns whether a rule sets a name aside for branches, by a pattern other than {@code *}. */
+    public boolean isForBranches(String name) {
+        return policy != null && policy.matches(name);
+    }
+
+    public String servedBranch() {
+        return access.root().name();
+    }
+
+    /** Returns whether a branch is served, or followed by a reconciler. */
+    public boolean isLive(String branch) {
+        return branch.equals(servedBranch())
+                || access.root().reconcilers().list().stream()
+                        .anyMatch(each -> each.branch().equals(branch));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.revtree.service.filter;
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
 import io.revtree.service.access.Permit;
+import io.revtree.service.request.RequestException;
 
 /** The rights to create and delete tags and branches, for a caller for whom rules decide. Thread-safe. */
 public record RefRights(ConfigRoot root, Permit permit) {
@@ -18,6 +19,11 @@ public record RefRights(ConfigRoot root, Permit permit) {
         if (root.findBranch(name) != null) {
             permit.requireAdmin("give a tag the name of a branch");
         }
+        // Only an admin could delete the tag, and until then nobody could create the branch.
+        if (permit.isNamed(name) || (permit.isForBranches(name) && permit.writable(name) == Region.NONE)) {
+            throw RequestException.forbidden("the access rules keep the name '" + name + "' for a branch that "
+                    + permit.caller().name() + " may not create; choose another name for the tag");
+        }
     }
 
     public void checkNewBranch(String name) {
@@ -32,10 +38,7 @@ public record RefRights(ConfigRoot root, Permit permit) {
         if (permit.writable(name) == Region.NONE) {
             throw permit.refusal("create or delete branch '" + name + "'");
         }
-        if (name.equals(root.name())
-                || permit.isNamed(name)
-                || root.reconcilers().list().stream()
-                        .anyMatch(each -> each.branch().equals(name))) {
+        if (permit.isNamed(name) || permit.isLive(name)) {
             permit.requireAdmin(
                     "create or delete branch '" + name + "', which the server, a rule or a reconciler names");
         }
