@@ -62,7 +62,7 @@ public final class BranchMerge implements CommitAttempt {
         this.from = from;
         this.keys = keys;
         this.decide = decide;
-        repository.schemas().next(from.schema());
+        repository.schemas().checkReadable(from.schema());
         this.theirs = repository.tree(from);
     }
 
@@ -86,7 +86,6 @@ public final class BranchMerge implements CommitAttempt {
             return new BranchUpdate.Change(head.tree());
         }
         if (commits.isFirstParentAncestor(ours, from)) {
-            repository.schemas().checkFastForward(ours.schema(), from.schema());
             return new BranchUpdate.FastForward(theirs, from);
         }
         checkCommonHistory(commits, cuts, ours);

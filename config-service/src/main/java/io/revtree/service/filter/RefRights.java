@@ -35,7 +35,7 @@ public record RefRights(ConfigRoot root, Permit permit) {
 
     /** Refuses to create or delete a branch that others rely on: a new one could have any content. */
     public void checkBranch(String name) {
-        if (permit.writable(name) == Region.NONE) {
+        if (permit.writable(permit.judgedAs(name)) == Region.NONE) {
             throw permit.refusal("create or delete branch '" + name + "'");
         }
         if (permit.isNamed(name) || permit.isLive(name)) {

@@ -1,6 +1,7 @@
 package io.revtree.service.filter;
 
 import com.google.protobuf.Message;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
@@ -17,7 +18,9 @@ import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.service.request.RequestException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -77,8 +80,15 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
         }
         List<Conflict> conflicts = conflicts(whole.conflicts());
         List<Violation> shown = violations(whole.violations());
+        List<ConfigChange> changes = filter.changes(state, whole.changes());
+        // A move is recognised by content, so it could tell of hidden nodes.
+        boolean showsMoves = changes.size() == whole.changes().size();
+        Map<String, String> moves = new HashMap<>(showsMoves ? whole.moves() : Map.of());
+        moves.entrySet()
+                .removeIf(move -> filter.extent(state, move.getKey()) != Extent.ALL
+                        || filter.extent(state, move.getValue()) != Extent.ALL);
         return new ConfigPreview(
-                filter.changes(state, whole.changes()), conflicts, shown, shown.size(), whole.changeId());
+                changes, conflicts, shown, shown.size(), whole.changeId(), whole.schemaChanges(), moves);
     }
 
     /**
