@@ -9,6 +9,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.object.ObjectBatch;
 import io.revtree.refs.HeadRef;
 import io.revtree.refs.SideHeadRef;
+import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.WriteTries;
 import io.revtree.repository.Repository;
@@ -79,6 +80,8 @@ public final class SideBranch {
             return headReader.read(null).tree();
         } catch (RevisionNotFoundException e) {
             return null;
+        } catch (CorruptObjectException e) {
+            throw SideRefs.explained(HeadRef.PREFIX + name, e);
         }
     }
 
@@ -139,6 +142,14 @@ public final class SideBranch {
 
     /** Returns the branch, at a head that is not older than a value of its ref. */
     private Branch branchAt(byte[] value) {
+        try {
+            return refreshedBranch(value);
+        } catch (CorruptObjectException e) {
+            throw SideRefs.explained(HeadRef.PREFIX + name, e);
+        }
+    }
+
+    private Branch refreshedBranch(byte[] value) {
         Branch known = branch.get();
         if (known == null) {
             Branch opened = new Branch(repository, name, value, CommitFollower.NONE, () -> {

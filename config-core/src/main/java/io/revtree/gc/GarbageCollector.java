@@ -8,8 +8,10 @@ import io.revtree.ContentionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.history.Commits;
 import io.revtree.refs.CollectionEpochs;
+import io.revtree.refs.HeadRef;
 import io.revtree.refs.HistoryCutsRef;
 import io.revtree.refs.RefSnapshot;
+import io.revtree.refs.SideRefs;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -134,13 +136,28 @@ final class GarbageCollector {
         if (cuts != null) {
             marker.object(cuts);
         }
-        Set<BlobId> valid = roots.all();
         Set<BlobId> pending = roots.pending();
-        roots.sideHeads().values().forEach(head -> (head.isPending() ? pending : valid).add(head.commit()));
-        marker.commits(history, valid);
+        roots.sideHeads().forEach((ref, value) -> {
+            if (!SideRefs.isDerived(ref)) {
+                markRecords(ref, HeadRef.parse(ref, value), marker, history, pending);
+            }
+        });
+        marker.commits(history, roots.all());
         MarkSet marks = marker.commitsIfReadable(history, pending);
         marked = marks.size();
         return marks;
+    }
+
+    private static void markRecords(String ref, HeadRef head, Marker marker, Commits history, Set<BlobId> pending) {
+        if (head.isPending()) {
+            pending.add(head.commit());
+            return;
+        }
+        try {
+            marker.commits(history, List.of(head.commit()));
+        } catch (CorruptObjectException e) {
+            throw SideRefs.explained(ref, e);
+        }
     }
 
     private Marker newMarker() {

@@ -77,7 +77,7 @@ public record HeadRef(BlobId commit, long sequence, long epoch, long birth, long
                     head.getBirth(),
                     head.getPendingUntil());
         } catch (InvalidProtocolBufferException e) {
-            throw new CorruptObjectException("the ref " + ref + " does not hold a head", e);
+            throw SideRefs.explained(ref, new CorruptObjectException("the ref " + ref + " does not hold a head", e));
         }
     }
 

@@ -131,14 +131,10 @@ public final class RefSnapshot {
         return valid;
     }
 
-    /** Returns the side branches that are not derived, by ref, also pending ones. */
-    public Map<String, HeadRef> sideHeads() {
-        Map<String, HeadRef> side = new TreeMap<>();
-        refs.forEach((ref, value) -> {
-            if (SideRefs.isSideHead(ref) && !SideRefs.isDerived(ref)) {
-                side.put(ref, HeadRef.parse(ref, value));
-            }
-        });
+    /** Returns the values of the refs of side branches, also derived, pending and damaged ones. */
+    public Map<String, byte[]> sideHeads() {
+        Map<String, byte[]> side = new TreeMap<>(refs);
+        side.keySet().removeIf(ref -> !SideRefs.isSideHead(ref));
         return side;
     }
 
@@ -164,6 +160,18 @@ public final class RefSnapshot {
         Map<String, BlobId> named = tags();
         named.keySet().removeIf(ref -> !SideRefs.holdsSince(ref));
         return new LinkedHashSet<>(named.values());
+    }
+
+    /** Returns the commits for which the side tags of deadlines were set, whether or not they have landed. */
+    Set<BlobId> withDeadlines() {
+        Set<BlobId> commits = new LinkedHashSet<>();
+        tags.forEach((ref, tag) -> {
+            BlobId pending = tag.pending();
+            if (pending != null && tag.commit() != null && SideRefs.isOfDeadlines(ref) && SideRefs.holdsSince(ref)) {
+                commits.add(pending);
+            }
+        });
+        return commits;
     }
 
     /** Returns the heads of the deleted branches that can be brought back. */

@@ -79,6 +79,17 @@ public final class SideHeadRef {
         }
     }
 
+    /** Deletes the ref without a grace; returns false if it has another value by now. */
+    public boolean delete(byte[] expected) {
+        new ListingMarker(store).disturb();
+        return writer.move(ref, expected, null);
+    }
+
+    /** Deletes a side tag without a grace, also if it is damaged. */
+    public static void deleteTag(KvStore store, String tag) {
+        boolean unused = new RefWriter(store).delete(tag, new ListingMarker(store)::disturb);
+    }
+
     /**
      * Deletes the ref without a grace, also if it is damaged.
      *

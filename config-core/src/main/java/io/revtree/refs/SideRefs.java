@@ -1,5 +1,6 @@
 package io.revtree.refs;
 
+import io.revtree.CorruptObjectException;
 import java.util.List;
 
 /**
@@ -42,6 +43,8 @@ public final class SideRefs {
 
     private static final String TAGS = TagRef.PREFIX + MARK;
 
+    private static final String REMEDY = "; run revtree verify, and then revtree verify --repair";
+
     private SideRefs() {}
 
     /** Returns whether a ref is that of a side branch, or a tag that holds a commit for one. */
@@ -62,6 +65,14 @@ public final class SideRefs {
     /** Returns whether a ref belongs to the deadlines of commits. They are true for one store only, and never go to another. */
     public static boolean isOfDeadlines(String ref) {
         return ref.equals(HeadRef.PREFIX + DEADLINES) || ref.startsWith(TagRef.PREFIX + DEADLINE_TAGS);
+    }
+
+    /** Returns the exception for damage at or below a ref. For a side ref, it names the records and the remedy. */
+    public static CorruptObjectException explained(String ref, CorruptObjectException damage) {
+        return isSide(ref) && !isDerived(ref) && !String.valueOf(damage.getMessage()).endsWith(REMEDY)
+                ? new CorruptObjectException(
+                        "Revtree's records in " + ref + " are damaged: " + damage.getMessage() + REMEDY, (Throwable) damage)
+                : damage;
     }
 
     /** Returns whether a ref is that of a users' branch. */

@@ -44,7 +44,7 @@ public record TagRef(@Nullable BlobId commit, @Nullable BlobId pending, long pen
                     tag.getPendingUntil(),
                     tag.getMark());
         } catch (InvalidProtocolBufferException e) {
-            throw new CorruptObjectException("the ref " + ref + " does not hold a tag", e);
+            throw SideRefs.explained(ref, new CorruptObjectException("the ref " + ref + " does not hold a tag", e));
         }
     }
 

@@ -18,6 +18,7 @@ import io.revtree.refs.RefWriter;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
+import io.revtree.refs.UnconfirmedTags;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreLimits;
@@ -40,8 +41,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a tree with its whole history from one store to another. Ids stay the same. Each object is checked against its
@@ -54,8 +55,8 @@ import org.jspecify.annotations.Nullable;
  * is set before each batch is written, and the second copy begins by writing that batch again. The refs follow after
  * the last object, with {@code meta} at the very end: until then, the target counts as holding no tree.
  *
- * <p>Side branches are copied too, except for a derived one that cannot be read. Deadlines are left out: a restored copy would take
- * back commits that were confirmed long ago.
+ * <p>Side branches are copied too, unless they are damaged. Deadlines are left out, because a restored copy would take back commits
+ * that were confirmed long ago; the waiting commits get {@link UnconfirmedTags} instead.
  *
  * <p>Commits are copied oldest first, so the walk is only as deep as a tree, and the new objects of many commits are read
  * together. Memory holds the ids of all commits, and is otherwise bounded.
@@ -81,6 +82,7 @@ public final class TreeCopier {
     private final long batchBytesMax;
     private final RefWriter names;
     private final Consumer<CopyProgress> progress;
+    private final List<CorruptObjectException> leftOut = new ArrayList<>();
     private long written;
     private long found;
     private long bytes;
@@ -125,6 +127,7 @@ public final class TreeCopier {
      * Copies everything that the current refs of the source lead to.
      *
      * @return how much was copied
+     * @throws CorruptObjectException if an object is damaged; if only side branches are, the copy was finished without them
      */
     public CopyProgress run() {
         byte[] meta = from.readRef(StoreMeta.REF);
@@ -143,6 +146,10 @@ public final class TreeCopier {
         // A tree that is upgraded during its copy may have side branches or schemas of version 2 in it.
         place(StoreMeta.REF, needsVersionTwo ? StoreMeta.withFormatVersion(meta, StoreMeta.VERSION_NEWEST) : meta);
         names.delete(REF);
+        if (!leftOut.isEmpty()) {
+            throw new CorruptObjectException("the copy has all commits, branches and tags, and can be used, but lacks records. "
+                    + leftOut.stream().map(Throwable::getMessage).collect(Collectors.joining(". ")));
+        }
         return new CopyProgress(written, found, bytes);
     }
 
@@ -150,11 +157,7 @@ public final class TreeCopier {
     private boolean copyAll(StoreMeta source) {
         RefSnapshot refs = RefSnapshot.settled(from);
         byte[] shallow = refs.value(HistoryCutsRef.REF);
-        Map<String, HeadRef> heads = new TreeMap<>(refs.sideHeads());
-        heads.values().removeIf(HeadRef::isPending);
-        heads.keySet().removeIf(SideRefs::isOfDeadlines);
-        List<HeadRef> sideHeads = List.copyOf(heads.values());
-        heads.putAll(refs.heads());
+        Map<String, HeadRef> heads = refs.heads();
         Map<String, BlobId> tags = refs.tags();
         tags.keySet().removeIf(SideRefs::isOfDeadlines);
         boolean hasNewerSchema;
@@ -162,19 +165,15 @@ public final class TreeCopier {
             BlobId object = HistoryCutsRef.object(shallow);
             cuts = new HistoryCutsRef(from, new ObjectReader(from, 0)).of(shallow);
             // These come first, because their states soon become garbage in the source.
-            sideHeads.forEach(side -> copy(side.commit()));
-            for (String ref : SideRefs.DERIVED) {
-                HeadRef head = copyDerived(ref, refs.value(ref));
-                if (head != null) {
-                    heads.put(ref, head);
-                }
-            }
+            heads.putAll(copySideBranches(refs));
             Set<BlobId> roots = new LinkedHashSet<>(tags.values());
             refs.heads().values().forEach(head -> roots.add(head.commit()));
             if (refs.heads().isEmpty()) {
                 roots.add(source.firstCommit());
             }
-            Set<BlobId> schemas = copyHistory(roots);
+            Commits history = new Commits(from, new ObjectReader(from, 0), HistoryCutsSource.fixed(cuts));
+            Set<BlobId> schemas = copyHistory(history, roots);
+            UnconfirmedTags.of(refs, history).forEach(tags::putIfAbsent);
             hasNewerSchema = source.formatVersion() == StoreMeta.VERSION_FIRST && anyNeedsVersionTwo(schemas);
             if (object != null) {
                 copy(object);
@@ -206,20 +205,27 @@ public final class TreeCopier {
         return schemas.stream().anyMatch(id -> Schemas.needsVersionTwo(reader.read(id, ObjectKind.SCHEMA)));
     }
 
-    /** Copies the objects of a derived side branch; returns null if it does not exist, or cannot be read. */
-    private @Nullable HeadRef copyDerived(String ref, byte @Nullable [] value) {
-        try {
-            HeadRef head = value == null ? null : HeadRef.parse(ref, value);
-            if (head == null || head.isPending()) {
-                return null;
+    /** Copies the objects of the side branches, and returns the heads of those that could be read. */
+    private Map<String, HeadRef> copySideBranches(RefSnapshot refs) {
+        Map<String, HeadRef> heads = new TreeMap<>();
+        refs.sideHeads().forEach((ref, value) -> {
+            try {
+                HeadRef head = SideRefs.isOfDeadlines(ref) ? null : HeadRef.parse(ref, value);
+                if (head != null && !head.isPending()) {
+                    copy(head.commit());
+                    heads.put(ref, head);
+                }
+            } catch (CorruptObjectException e) {
+                stack.clear(); // the objects that were copied are complete
+                if (!SideRefs.isDerived(ref)) {
+                    if (refs.mayBeCollected(from)) {
+                        throw e;
+                    }
+                    leftOut.add(SideRefs.explained(ref, e));
+                }
             }
-            copy(head.commit());
-            return head;
-        } catch (CorruptObjectException e) {
-            // The objects that were copied are complete. If the target has lost some, the next write reports that.
-            stack.clear();
-            return null;
-        }
+        });
+        return heads;
     }
 
     /** Deletes the side refs of an unfinished copy, whose source may have had other ones, or another format version. */
@@ -310,8 +316,7 @@ public final class TreeCopier {
     }
 
     /** Copies commits with all their kept ancestors; returns the schemas that they link. */
-    private Set<BlobId> copyHistory(Set<BlobId> roots) {
-        Commits history = new Commits(from, new ObjectReader(from, 0), HistoryCutsSource.fixed(cuts));
+    private Set<BlobId> copyHistory(Commits history, Set<BlobId> roots) {
         List<BlobId> commits = new ArrayList<>();
         Set<BlobId> schemas = new HashSet<>();
         history.all(history.readAll(roots)).forEachOrdered(commit -> {

@@ -1,27 +1,20 @@
 package io.revtree.cli.admin;
 
-import io.revtree.CommitId;
-import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.CopyProgress;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.StoreUrls;
 import io.revtree.cli.command.Subcommand;
-import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.refs.UnconfirmedNotes;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
 import io.revtree.refs.SideRefs;
-import io.revtree.status.DeadlineStatus;
-import io.revtree.store.BlobId;
+import io.revtree.refs.UnconfirmedTags;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import io.revtree.store.StoreException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -66,7 +59,6 @@ public final class CopyCommand extends Subcommand {
     static void copy(String from, String to, Terminal terminal, Output out) {
         try (KvStore source = KvStores.open(from);
                 KvStore target = KvStores.open(to)) {
-            List<DeadlineStatus> waitingBefore = waiting(source, terminal);
             CopyProgress copied = ConfigRoot.copy(
                     source,
                     target,
@@ -81,45 +73,22 @@ public final class CopyCommand extends Subcommand {
                     + (copied.found() == 0 ? "" : ", in addition to those of an interrupted copy"));
             out.flush();
             noteReconcilers(target, terminal);
-            // The moment of the copy lies between these two looks.
-            noteWaiting(Stream.concat(waitingBefore.stream(), waiting(source, terminal).stream()), target, terminal);
+            noteUnconfirmed(target, terminal);
         }
     }
 
-    /** Returns the commits of a store that wait. Unreadable deadlines do not stop a copy, which does without them. */
-    private static List<DeadlineStatus> waiting(KvStore store, Terminal terminal) {
-        try {
-            if (store.readRef(HEADS + SideRefs.DEADLINES) == null) {
-                return List.of();
-            }
-            String branch = store.listRefs(HEADS).keySet().stream()
-                    .filter(SideRefs::isUsersHead)
-                    .map(ref -> ref.substring(HEADS.length()))
-                    .findFirst()
-                    .orElse(StoreAddress.MAIN);
-            try (ConfigRoot root = ConfigRoot.builder(store).branch(branch).load()) {
-                return root.confirmations().unconfirmed();
-            }
-        } catch (ConfigException | StoreException e) {
-            terminal.errorLine("revtree: the commits that wait for a confirmation cannot be named: "
-                    + Text.plain(String.valueOf(e.getMessage())));
-            return List.of();
+    private static void noteUnconfirmed(KvStore copy, Terminal terminal) {
+        if (copy.listRefs("tags/" + UnconfirmedTags.PREFIX).isEmpty()) {
+            return;
         }
-    }
-
-    /** Names the commits that the copy has without their deadlines. */
-    private static void noteWaiting(Stream<DeadlineStatus> waiting, KvStore copy, Terminal terminal) {
-        Set<CommitId> named = new HashSet<>();
-        waiting.filter(status -> named.add(status.commit()) && has(copy, status.commit()))
-                .forEach(status ->
-                        terminal.errorLine(Text.plain("revtree: commit " + CommitLines.shortId(status.commit())
-                                + " on " + status.branch()
-                                + " was waiting for a confirmation, and has no deadline in the copy: "
-                                + status.subject())));
-    }
-
-    private static boolean has(KvStore store, CommitId commit) {
-        return !store.readBlobs(List.of(BlobId.parse(commit.toString()))).isEmpty();
+        String branch = copy.listRefs(HEADS).keySet().stream()
+                .filter(SideRefs::isUsersHead)
+                .map(ref -> ref.substring(HEADS.length()))
+                .findFirst()
+                .orElse(StoreAddress.MAIN);
+        try (ConfigRoot root = ConfigRoot.builder(copy).branch(branch).load()) {
+            UnconfirmedNotes.of(root.tags()).forEach(note -> terminal.errorLine("revtree: " + note));
+        }
     }
 
     /** Tells which reconcilers the copy has. Their leases are not copied, and so they are paused. */
