@@ -15,6 +15,8 @@ import java.util.List;
  *     counted
  * @param harmless one fault for each damaged index. Reads do without such an index and give the same answers, only more
  *     slowly. A repair deletes it, and writers build it again. These faults are not counted in {@code whole}
+ * @param recordRepairs a sentence for each damaged ref of Revtree's own records, with the effect that {@link ConfigRoot#repairRecords}
+ *     has had on it, or would have
  */
 public record Verification(
         VerifyProgress whole,
@@ -22,10 +24,24 @@ public record Verification(
         long repaired,
         List<String> takenRefs,
         boolean harmComplete,
-        List<VerifyFault> harmless) {
+        List<VerifyFault> harmless, List<String> recordRepairs) {
 
     /** Greatest number of faults in the list. */
     public static final int FAULTS_MAX = 1000;
+
+    /**
+     * Creates a result without damaged records.
+     *
+     * @param whole totals of what was read, and of the faults
+     * @param faults the faults in the order in which they were found
+     * @param repaired objects and refs that were taken from the other store
+     * @param takenRefs names of the refs among them
+     * @param harmComplete whether each fault has all affected commits
+     * @param harmless one fault for each damaged index
+     */
+    public Verification(VerifyProgress whole, List<VerifyFault> faults, long repaired, List<String> takenRefs, boolean harmComplete, List<VerifyFault> harmless) {
+        this(whole, faults, repaired, takenRefs, harmComplete, harmless, List.of());
+    }
 
     /**
      * Creates a result without harmless faults.

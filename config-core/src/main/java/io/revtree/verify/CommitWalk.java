@@ -145,6 +145,17 @@ final class CommitWalk {
         }
     }
 
+    /**
+     * Checks the tree of one commit, and not its ancestors.
+     *
+     * @throws CorruptObjectException if the commit cannot be read
+     */
+    CommitObject checkState(BlobId id) {
+        CommitObject commit = read(id);
+        int[] unused = trees.check(List.of(schemas.root(commit)));
+        return commit;
+    }
+
     /** Reads a commit and queues it to be checked. Returns null if it cannot be read. */
     private @Nullable CommitObject add(BlobId id, String why) {
         CheckedObjects.Fingerprint fingerprint = checked.of(id, COMMIT);

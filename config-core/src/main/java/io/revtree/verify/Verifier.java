@@ -8,6 +8,7 @@ import io.revtree.Verification;
 import io.revtree.VerifyProgress;
 import io.revtree.history.HistoryCuts;
 import io.revtree.object.ObjectKind;
+import io.revtree.object.ObjectReader;
 import io.revtree.prolly.ChunkRules;
 import io.revtree.refs.CollectionEpochs;
 import io.revtree.refs.ExpiringRef;
@@ -74,6 +75,29 @@ public final class Verifier {
     /** Verifies a store, and deletes the derived side branches that are damaged. Others may use the store meanwhile. */
     public static Verification repairDerived(KvStore store, Consumer<VerifyProgress> progress) {
         return verify(store, true, progress);
+    }
+
+    /** Repairs or deletes all damaged side branches, and verifies the store. Others may use the store meanwhile. */
+    public static Verification repairRecords(KvStore store, Consumer<VerifyProgress> progress) {
+        List<String> repairs = recordRepairs(store, true);
+        return with(repairDerived(store, progress), repairs);
+    }
+
+    /** Without a readable meta and cuts, the damage of records cannot be judged, and they are left alone. */
+    private static List<String> recordRepairs(KvStore store, boolean writes) {
+        byte[] value = store.readRef(StoreMeta.REF);
+        StoreMeta meta = value == null ? null : readable(value);
+        HistoryCuts cuts;
+        try {
+            cuts = new HistoryCutsRef(store, new ObjectReader(store, 0)).of(store.readRef(HistoryCutsRef.REF));
+        } catch (CorruptObjectException e) {
+            return List.of();
+        }
+        return meta == null ? List.of() : new RecordRepair(store, cuts, meta.rules(), writes).run();
+    }
+
+    private static Verification with(Verification found, List<String> recordRepairs) {
+        return new Verification(found.whole(), found.faults(), found.repaired(), found.takenRefs(), found.harmComplete(), found.harmless(), recordRepairs);
     }
 
     private static Verification verify(KvStore store, boolean deletesDerived, Consumer<VerifyProgress> progress) {
@@ -160,7 +184,8 @@ public final class Verifier {
                 ? faults.result(0, List.of())
                 : faults.result(repairer.repaired(), repairer.takenRefs());
         // Without meta, the tree may be of a format in which these branches mean something else.
-        return rules == null ? found : new DerivedCheck(store, cuts, rules).addTo(found, deletesDerived);
+        found = rules == null ? found : new DerivedCheck(store, cuts, rules).addTo(found, deletesDerived);
+        return found.isSound() ? found : with(found, recordRepairs(store, false));
     }
 
     /**

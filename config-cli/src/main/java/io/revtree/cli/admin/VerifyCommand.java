@@ -13,6 +13,7 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.refs.SideRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import io.revtree.verify.Verifier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,9 +46,10 @@ public final class VerifyCommand extends StoreCommand {
 
     @Option(
             names = "--repair",
-            description = "Delete a damaged index of history, which writers then build again. Other programs can use"
-                    + " the store meanwhile. --repair-from does this too.")
-    private boolean repairIndexes;
+            description = "Delete Revtree's own data where it is damaged: the index of history, and the records of"
+                    + " proposals, deadlines, reconcilers and folders. verify without options says what would be lost."
+                    + " Other programs can use the store meanwhile.")
+    private boolean repairs;
 
     @Option(
             names = "--dry-run",
@@ -83,6 +85,8 @@ public final class VerifyCommand extends StoreCommand {
         }
         found.harmless()
                 .forEach(fault -> out.line(fault + "; this is harmless, since reads do without it, and " + remedy()));
+        boolean areRecordsRepaired = repairs && good == null;
+        found.recordRepairs().forEach(repair -> out.line((areRecordsRepaired ? "repaired " : "with --repair, ") + repair));
         VerifyProgress total = found.whole();
         long unlisted = total.faults() - found.faults().size();
         if (unlisted > 0) {
@@ -103,12 +107,13 @@ public final class VerifyCommand extends StoreCommand {
                     + (good == null
                             ? "repair it from a copy of the tree with --repair-from"
                             : "the store in --repair-from does not have the missing objects either")
+                    + (areRecordsRepaired || found.recordRepairs().isEmpty() ? "" : ". If no copy has the damaged records, run revtree verify --repair")
                     + ". Everything else can still be read");
         }
     }
 
     private String remedy() {
-        if (good == null && !repairIndexes) {
+        if (good == null && !repairs) {
             return "revtree verify --repair deletes it";
         }
         return dryRun ? "it would be deleted" : "it was deleted";
@@ -123,8 +128,8 @@ public final class VerifyCommand extends StoreCommand {
     }
 
     private Verification verify() {
-        try (KvStore store = KvStores.open(repairIndexes ? store().urlToWrite() : store().urlToRead())) {
-            return repairIndexes ? ConfigRoot.repairIndexes(store, progress()) : ConfigRoot.verify(store, progress());
+        try (KvStore store = KvStores.open(repairs ? store().urlToWrite() : store().urlToRead())) {
+            return repairs ? Verifier.repairRecords(store, progress()) : ConfigRoot.verify(store, progress());
         }
     }
 
