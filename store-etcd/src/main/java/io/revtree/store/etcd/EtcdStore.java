@@ -7,12 +7,13 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
+import io.grpc.Status;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.RefHints;
 import io.revtree.store.Refs;
 import io.revtree.store.Registration;
+import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
@@ -46,22 +47,24 @@ final class EtcdStore implements KvStore {
 
     private final Cluster cluster;
     private final Keys keys;
+    private final QuotaWarning quota;
     private final Transactions transactions;
     private final RefHints hints = new RefHints();
     private final Object watchLock = new Object();
     private @Nullable RefWatch watch; // guarded by watchLock
 
-    private EtcdStore(Cluster cluster, Keys keys) {
+    private EtcdStore(Cluster cluster, Keys keys, QuotaWarning quota) {
         this.cluster = cluster;
         this.keys = keys;
+        this.quota = quota;
         this.transactions = new Transactions(keys);
     }
 
     /**
      * Opens the store after a first request to the servers. The store owns the cluster's connections and closes them.
      */
-    static EtcdStore open(Cluster cluster, Keys keys) {
-        EtcdStore store = new EtcdStore(cluster, keys);
+    static EtcdStore open(Cluster cluster, Keys keys, QuotaWarning quota) {
+        EtcdStore store = new EtcdStore(cluster, keys, quota);
         try {
             store.revision();
         } catch (RuntimeException e) {
@@ -204,13 +207,29 @@ final class EtcdStore implements KvStore {
         try {
             write(publish.before());
         } catch (UnknownOutcomeException e) {
+            if (Faults.isFull(Status.fromThrowable(e))) {
+                throw Faults.full(cluster.toString(), e);
+            }
             throw new StoreUnavailableException(
                     "ref " + ref + " was not moved, because it is unknown whether its blobs were written: "
                             + e.getMessage(),
                     e);
         }
-        TxnResponse answer = cluster.ask(KVGrpc.getTxnMethod(), publish.last(), Request.Kind.WRITE);
-        return answer.getSucceeded();
+        quota.checkIfDue();
+        try {
+            return cluster.ask(KVGrpc.getTxnMethod(), publish.last(), Request.Kind.WRITE).getSucceeded();
+        } catch (UnknownOutcomeException e) {
+            // A full etcd has answered, so the write cannot land later, and a read tells whether it has.
+            throw Faults.isFull(Status.fromThrowable(e)) && isKnownToHold(ref, expected) ? Faults.full(cluster.toString(), e) : e;
+        }
+    }
+
+    private boolean isKnownToHold(String ref, byte @Nullable [] value) {
+        try {
+            return Refs.matches(readRef(ref), value);
+        } catch (StoreException e) {
+            return false;
+        }
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class EtcdStoreProvider implements KvStoreProvider {
         StoreUrl complete = EtcdctlEnvironment.complete(url, System::getenv);
         List<HostPort> hosts = complete.hosts(PORT);
         TlsSettings tls = tls(complete);
-        return open(complete, connectTimeout -> endpoints(hosts, tls, connectTimeout));
+        return open(complete, new QuotaWarning(hosts, tls), connectTimeout -> endpoints(hosts, tls, connectTimeout));
     }
 
     private static List<Endpoint> endpoints(List<HostPort> hosts, @Nullable TlsSettings tls, Duration connectTimeout) {
@@ -91,17 +91,17 @@ public final class EtcdStoreProvider implements KvStoreProvider {
     public static KvStore open(StoreUrl url, ManagedChannel channel) {
         url.checkOptions(OPTIONS);
         TlsSettings.refuseOptions(url, "set up TLS on the channel");
-        return open(url, connectTimeout -> List.of(Endpoint.of(channel)));
+        return open(url, new QuotaWarning(List.of(), null), connectTimeout -> List.of(Endpoint.of(channel)));
     }
 
-    private static KvStore open(StoreUrl url, Function<Duration, List<Endpoint>> connecting) {
+    private static KvStore open(StoreUrl url, QuotaWarning quota, Function<Duration, List<Endpoint>> connecting) {
         Keys keys = Keys.fromUrl(url);
         Supplier<Login> login = login(url);
         Duration connect = url.duration("connectTimeout", CONNECT_TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         Duration request = url.duration("requestTimeout", REQUEST_TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         List<Endpoint> endpoints = connecting.apply(connect);
         String servers = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        return EtcdStore.open(new Cluster(endpoints, login, connect, request, new Faults(servers, keys.root())), keys);
+        return EtcdStore.open(new Cluster(endpoints, login, connect, request, new Faults(servers, keys.root())), keys, quota);
     }
 
     /** Returns user and password as the URL names them at each call; null if it names none. */

@@ -20,6 +20,20 @@ record Faults(String servers, String root) {
 
     private static final String MAY_HAVE_LANDED = "; it may have landed or not, read to find out";
 
+    private static final String FULL_REMEDY = "; restart etcd with a higher --quota-backend-bytes and run etcdctl alarm disarm, then"
+            + " free space with revtree prune, revtree gc, etcdctl compact and etcdctl defrag";
+
+    static boolean isFull(Status status) {
+        return textOf(status).contains("database space exceeded");
+    }
+
+    /** Returns the exception for a write that a full etcd is known to have refused. */
+    static StoreUnavailableException full(String servers, UnknownOutcomeException answer) {
+        return new StoreUnavailableException(
+                "etcd at " + servers + " is full and refuses writes: " + textOf(Status.fromThrowable(answer)) + FULL_REMEDY,
+                answer.getCause());
+    }
+
     /** Returns whether a request was refused for its token. The server checks the token first, so nothing was done. */
     static boolean isTokenRefused(Status status) {
         String text = textOf(status);
@@ -85,10 +99,9 @@ record Faults(String servers, String root) {
         String text = textOf(status);
         boolean timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
         String problem = timedOut ? server + " did not answer in time" : server + ": " + text;
-        if (text.contains("database space exceeded")) {
+        if (isFull(status)) {
             // etcd gives this answer to writes that it refused, but also to the last write that it carried out.
-            problem += "; compact its old revisions and defragment it (etcdctl compact, etcdctl defrag), or raise"
-                    + " --quota-backend-bytes, then etcdctl alarm disarm";
+            problem += FULL_REMEDY;
         } else if (timedOut) {
             problem += "; check that a majority of the members run and that their disks are fast enough, or raise"
                     + " requestTimeout";

@@ -103,7 +103,7 @@ class SentOnceTest {
         FULL(
                 Status.Code.RESOURCE_EXHAUSTED,
                 "etcdserver: mvcc: database space exceeded",
-                UnknownOutcomeException.class,
+                StoreUnavailableException.class,
                 "alarm disarm");
 
         private final Status.Code code;
@@ -259,6 +259,19 @@ class SentOnceTest {
             texts.append(each);
         }
         return texts.toString();
+    }
+
+    @Test
+    @DisplayName("that fills etcd may have landed, unless a read finds the ref unchanged")
+    void thatFillsEtcdMayHaveLanded() {
+        server.answerWith(Refusal.FULL.code.toStatus().withDescription(Refusal.FULL.text));
+        try (KvStore store = open("")) {
+            assertThatThrownBy(() -> store.compareAndSetRef(REF, bytes("one"), null))
+                    .isInstanceOf(UnknownOutcomeException.class)
+                    .hasMessageContaining("--quota-backend-bytes");
+            server.answerReadsWith(Status.PERMISSION_DENIED);
+            assertThatThrownBy(() -> move(store)).isInstanceOf(UnknownOutcomeException.class);
+        }
     }
 
     private static boolean move(KvStore store) {
