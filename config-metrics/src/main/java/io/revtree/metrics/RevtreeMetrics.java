@@ -45,6 +45,7 @@ public final class RevtreeMetrics implements ConfigObserver {
     private final Counter refusals;
     private final Counter confirmed;
     private final Counter takenBack;
+    private final Counter setbacks;
     private volatile Supplier<RootStatistics> statistics = () -> NONE;
     private volatile double commitsKept = Double.NaN;
     private volatile double objectsKept = Double.NaN;
@@ -79,7 +80,12 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .description("Commits that were refused, because rules or checks reported violations")
                 .tags(this.tags)
                 .register(registry);
-        // Both exist from the start, or an alert would miss the first increase.
+        // These exist from the start, or an alert would miss the first increase.
+        commitTimer(name(FaultKind.OUTCOME_UNKNOWN));
+        this.setbacks = Counter.builder("revtree.store.setbacks")
+                .description("Signs that the store has lost acknowledged writes")
+                .tags(this.tags)
+                .register(registry);
         this.confirmed = deadlineCounter("confirmed");
         this.takenBack = deadlineCounter("taken_back");
         FunctionCounter.builder("revtree.cache.misses", this, metrics -> metrics.now(RootStatistics::cacheMisses))
@@ -181,6 +187,11 @@ public final class RevtreeMetrics implements ConfigObserver {
     @Override
     public void deadlineEnded(String branch, CommitId commit, boolean isConfirmed) {
         (isConfirmed ? confirmed : takenBack).increment();
+    }
+
+    @Override
+    public void storeWentBack(String evidence) {
+        setbacks.increment();
     }
 
     @Override
