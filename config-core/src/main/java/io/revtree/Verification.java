@@ -24,7 +24,8 @@ public record Verification(
         long repaired,
         List<String> takenRefs,
         boolean harmComplete,
-        List<VerifyFault> harmless, List<String> recordRepairs) {
+        List<VerifyFault> harmless,
+        List<String> recordRepairs) {
 
     /** Greatest number of faults in the list. */
     public static final int FAULTS_MAX = 1000;
@@ -39,7 +40,13 @@ public record Verification(
      * @param harmComplete whether each fault has all affected commits
      * @param harmless one fault for each damaged index
      */
-    public Verification(VerifyProgress whole, List<VerifyFault> faults, long repaired, List<String> takenRefs, boolean harmComplete, List<VerifyFault> harmless) {
+    public Verification(
+            VerifyProgress whole,
+            List<VerifyFault> faults,
+            long repaired,
+            List<String> takenRefs,
+            boolean harmComplete,
+            List<VerifyFault> harmless) {
         this(whole, faults, repaired, takenRefs, harmComplete, harmless, List.of());
     }
 

@@ -57,7 +57,10 @@ class DamagedRecordsTest {
     private CommitObject record(String name) {
         side(name).commit(tree -> tree.add(ADAPTERS, Sample.large("record", "1")));
         String ref = HeadRef.PREFIX + name;
-        return repository().commits().read(HeadRef.parse(ref, Objects.requireNonNull(store.readRef(ref))).commit());
+        return repository()
+                .commits()
+                .read(HeadRef.parse(ref, Objects.requireNonNull(store.readRef(ref)))
+                        .commit());
     }
 
     private void garble(BlobId id) {
@@ -90,12 +93,16 @@ class DamagedRecordsTest {
             case "commit" -> garble(head.id());
             case "root" -> garble(head.root());
             case "schema" -> garble(head.schema());
-            case "record" -> store.readBlobs(List.of(head.root())).forEach((id, root) -> garble(ObjectReader.pointsAt(id, root).get(0)));
+            case "record" ->
+                store.readBlobs(List.of(head.root()))
+                        .forEach((id, root) ->
+                                garble(ObjectReader.pointsAt(id, root).get(0)));
             default -> new RefWriter(store).set(HeadRef.PREFIX + name, new byte[] {-1});
         }
 
         assertThatThrownBy(this::collect).hasMessageContainingAll(name, "verify --repair");
-        assertThatThrownBy(() -> ConfigRoot.copy(store, copy)).hasMessageContainingAll("can be used", name, "verify --repair");
+        assertThatThrownBy(() -> ConfigRoot.copy(store, copy))
+                .hasMessageContainingAll("can be used", name, "verify --repair");
         assertThat(ConfigRoot.verify(copy).faults()).isEmpty();
         List<String> announced = ConfigRoot.repairIndexes(store, progress -> {}).recordRepairs();
         assertThat(announced).singleElement().asString().contains(name, loss);
@@ -118,7 +125,8 @@ class DamagedRecordsTest {
         assertThat(repaired.faults()).isEmpty();
         assertThat(repaired.recordRepairs()).singleElement().asString().contains("no record is lost");
         collect();
-        assertThat(Objects.requireNonNull(side("~proposals").read()).list(ADAPTERS, -1)).hasSize(1);
+        assertThat(Objects.requireNonNull(side("~proposals").read()).list(ADAPTERS, -1))
+                .hasSize(1);
     }
 
     @Test
@@ -129,7 +137,8 @@ class DamagedRecordsTest {
             record("~proposals");
         });
 
-        assertThat(Verifier.repairRecords(racing, progress -> {}).recordRepairs()).isEmpty();
+        assertThat(Verifier.repairRecords(racing, progress -> {}).recordRepairs())
+                .isEmpty();
         assertThat(side("~proposals").read()).isNotNull();
     }
 

@@ -114,6 +114,7 @@ class LostWritesTest {
                 ConfigRoot::branches,
                 ConfigRoot::collectGarbage,
                 root -> root.prune(WaitingCommits.NEWEST),
+                root -> root.branch("lab").refresh(),
                 root -> root.tag("t", "main"),
                 root -> Sample.set(root, "0", "1"),
                 root -> Sample.set(root.with(WaitingCommits.ANNA), "0", "1"),

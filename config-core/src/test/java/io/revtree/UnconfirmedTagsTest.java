@@ -39,7 +39,10 @@ class UnconfirmedTagsTest extends WaitingCommits {
     void theRepairOfDamagedDeadlinesTagsTheWaitingCommitsAndLetsNewOnesWait() {
         String waiting = waitingVersion("risky");
         String ref = "heads/~deadlines";
-        store.deleteBlobs(List.of(HeadRef.parse(ref, Objects.requireNonNull(store.readRef(ref))).commit()), store.moment());
+        store.deleteBlobs(
+                List.of(HeadRef.parse(ref, Objects.requireNonNull(store.readRef(ref)))
+                        .commit()),
+                store.moment());
         assertThatThrownBy(() -> Sample.set(other.with(ANNA), "1", "1")).hasMessageContaining("verify --repair");
         assertThatThrownBy(() -> bob().unconfirmed()).hasMessageContaining("verify --repair");
 

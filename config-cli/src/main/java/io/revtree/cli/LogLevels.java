@@ -19,7 +19,8 @@ final class LogLevels {
         if (!command.equals("serve") && !command.equals("reconcile")) {
             return;
         }
-        if (!system.containsKey(PREFIX + "defaultLogLevel") && system.putIfAbsent(PREFIX + "log.io.revtree", "warn") == null) {
+        if (!system.containsKey(PREFIX + "defaultLogLevel")
+                && system.putIfAbsent(PREFIX + "log.io.revtree", "warn") == null) {
             system.putIfAbsent(PREFIX + "log.io.revtree.deadline", "info");
         }
         if (command.equals("reconcile")) {

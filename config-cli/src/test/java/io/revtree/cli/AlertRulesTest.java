@@ -60,7 +60,8 @@ class AlertRulesTest {
 
     private final AlertTimeline timeline = new AlertTimeline();
     private final MockClock clock = new MockClock();
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
+    private final PrometheusMeterRegistry registry =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
     private final KvStore store = KvStores.open("memory:");
 
     /** Another process, which runs the reconciler. */
@@ -93,7 +94,9 @@ class AlertRulesTest {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         tokens.add("anna", Role.READ);
         clock.add(Duration.ofMillis(System.currentTimeMillis()));
-        try (store; worker; served;
+        try (store;
+                worker;
+                served;
                 ReconcilerMetrics reconcilers = new ReconcilerMetrics(served, registry);
                 DeadlineMetrics deadlines = new DeadlineMetrics(served, registry);
                 RevtreeServer server = TestServers.builder(served)
@@ -123,8 +126,11 @@ class AlertRulesTest {
 
     private void troubleAReconciler() {
         ConfigBranch lab = worker.branch("lab", "main");
-        try (Reconciler push = Reconciler.builder(worker, "push", "/adapters/*", Adapter.class).branch("lab").start(target -> {})) {
-            RunningCommand.await(() -> worker.reconcilers().status(push.name()).due() == 0, () -> "the target is applied");
+        try (Reconciler push = Reconciler.builder(worker, "push", "/adapters/*", Adapter.class)
+                .branch("lab")
+                .start(target -> {})) {
+            RunningCommand.await(
+                    () -> worker.reconcilers().status(push.name()).due() == 0, () -> "the target is applied");
             expect("reconciler_running{reconciler=\"push\"} 1.0");
             worker.reconcilers().pause("push", "anna");
             expect("reconciler_paused{reconciler=\"push\"} 1.0", "RevtreeReconcilerPaused");
@@ -135,13 +141,18 @@ class AlertRulesTest {
         clock.add(Duration.ofHours(1));
         expect("reconciler_due{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeTargetOverdue");
         worker.deleteBranch("lab");
-        expect("reconciler_problem{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeReconcilerProblem");
+        expect(
+                "reconciler_problem{reconciler=\"push\"} 1.0",
+                "RevtreeReconcilerNotRunning",
+                "RevtreeReconcilerProblem");
         worker.reconcilers().forget("push");
         RunningCommand.await(() -> !scrape().contains("\"push\""), this::scrape);
     }
 
     private void missADeadline() {
-        try (ConfigRoot earlier = ConfigRoot.builder(store).clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-1))).load(Network.getDefaultInstance())) {
+        try (ConfigRoot earlier = ConfigRoot.builder(store)
+                .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)))
+                .load(Network.getDefaultInstance())) {
             change(earlier.with(CommitOptions.standard().confirmWithin(Duration.ofMinutes(10))));
         }
         expect("unconfirmed_overdue 1.0", "RevtreeCommitOverdue");
@@ -209,7 +220,12 @@ class AlertRulesTest {
     }
 
     private static void change(ConfigEditor editor) {
-        editor.put(ADAPTER, Adapter.newBuilder().setId("a").setVendor(UUID.randomUUID().toString()).build());
+        editor.put(
+                ADAPTER,
+                Adapter.newBuilder()
+                        .setId("a")
+                        .setVendor(UUID.randomUUID().toString())
+                        .build());
     }
 
     private byte[] replace(String ref, byte[] value) {
@@ -234,7 +250,8 @@ class AlertRulesTest {
                     last.set(scrape);
                     return scrape.contains("revtree_" + sample)
                             && scrape.contains("revtree_reconcilers NaN") == names.contains("RevtreeStatusUnknown")
-                            && scrape.contains("revtree_unconfirmed_overdue NaN") == names.contains("RevtreeDeadlinesUnknown");
+                            && scrape.contains("revtree_unconfirmed_overdue NaN")
+                                    == names.contains("RevtreeDeadlinesUnknown");
                 },
                 () -> sample + " in " + last.get());
         timeline.add(Objects.requireNonNull(last.get()), alerts);

@@ -30,25 +30,34 @@ final class AlertTimeline {
 
     /** Adds a scrape, during which exactly the given alerts must fire. */
     void add(String scrape, String... alerts) {
-        scrapes.add(SAMPLE.matcher(scrape).results().collect(Collectors.toMap(line -> line.group(1), line -> line.group(2))));
+        scrapes.add(SAMPLE.matcher(scrape)
+                .results()
+                .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2))));
         fired.addAll(List.of(alerts));
-        checks.add(Map.of(
+        checks.add(Map.<String, Object>of(
                 "expr", "max by (alertname) (max_over_time(ALERTS{alertstate='firing'}[" + (MINUTES - 1) + "m]))",
                 "eval_time", (scrapes.size() * MINUTES - 1) + "m",
-                "exp_samples", Stream.of(alerts).map(name -> Map.of("labels", "{alertname='" + name + "'}", "value", 1)).toList()));
+                "exp_samples",
+                        Stream.of(alerts)
+                                .map(name -> Map.<String, Object>of("labels", "{alertname='" + name + "'}", "value", 1))
+                                .toList()));
     }
 
     /** Checks the scrapes, and that each alert of the page was expected at least once. */
     void check(String page, Path folder) throws IOException, InterruptedException {
         assertThat(fired).containsExactlyInAnyOrderElementsOf(found("- alert: (\\w+)", page));
-        Files.writeString(folder.resolve("rules.yaml"), "groups:\n" + String.join("", found("(?s)```yaml\ngroups:\n(.*?)```", page)));
+        Files.writeString(
+                folder.resolve("rules.yaml"),
+                "groups:\n" + String.join("", found("(?s)```yaml\ngroups:\n(.*?)```", page)));
         List<Map<String, String>> series = scrapes.stream()
                 .flatMap(scrape -> scrape.keySet().stream())
                 .distinct()
                 .map(name -> Map.of("series", name, "values", values(name)))
                 .toList();
-        Map<String, Object> test = Map.of("interval", "1m", "input_series", series, "promql_expr_test", checks);
-        Files.writeString(folder.resolve("test.json"), new Gson().toJson(Map.of("rule_files", List.of("rules.yaml"), "tests", List.of(test))));
+        Map<String, Object> test = Map.<String, Object>of("interval", "1m", "input_series", series, "promql_expr_test", checks);
+        Files.writeString(
+                folder.resolve("test.json"),
+                new Gson().toJson(Map.<String, Object>of("rule_files", List.of("rules.yaml"), "tests", List.of(test))));
 
         ProgramRun run = ProgramRun.of(folder, List.of("promtool", "test", "rules", "test.json"), Map.of());
 
@@ -62,6 +71,10 @@ final class AlertTimeline {
     }
 
     private static List<String> found(String pattern, String page) {
-        return Pattern.compile(pattern).matcher(page).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(pattern)
+                .matcher(page)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 }

@@ -102,8 +102,7 @@ public final class Branch {
         this.checks = repository.checks();
         this.hooks = new Hooks(
                 repository.settings().hookTimeout(), repository.settings().observer(), this::limited);
-        listeners.add(new LostCommitCheck(
-                name, groupCommit::head, repository.settings().observer()));
+        listeners.add(new LostCommitCheck(name, groupCommit::head, repository::wentBack));
     }
 
     /** Returns the name of the branch. */

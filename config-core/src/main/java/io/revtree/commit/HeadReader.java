@@ -5,6 +5,7 @@ import io.revtree.history.CommitObject;
 import io.revtree.history.PruneRetry;
 import io.revtree.history.SkipChain;
 import io.revtree.refs.HeadRef;
+import io.revtree.refs.SideRefs;
 import io.revtree.repository.Repository;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -56,6 +57,9 @@ final class HeadReader {
     private byte[] value() {
         byte[] value = repository.store().readRef(ref);
         if (value == null) {
+            if (SideRefs.isUsersHead(ref)) { // a side branch is often absent
+                repository.checkTree();
+            }
             throw new RevisionNotFoundException("branch '" + name + "' does not exist any more; it was deleted");
         }
         return value;

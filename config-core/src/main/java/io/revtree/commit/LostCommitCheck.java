@@ -1,10 +1,10 @@
 package io.revtree.commit;
 
-import io.revtree.ConfigObserver;
 import io.revtree.history.CommitObject;
 import io.revtree.refs.HeadRef;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -15,13 +15,13 @@ final class LostCommitCheck implements BranchListener {
 
     private final String branch;
     private final Supplier<BranchHead> head;
-    private final ConfigObserver observer;
+    private final Consumer<String> report;
     private final AtomicReference<HeadRef> seen;
 
-    LostCommitCheck(String branch, Supplier<BranchHead> head, ConfigObserver observer) {
+    LostCommitCheck(String branch, Supplier<BranchHead> head, Consumer<String> report) {
         this.branch = branch;
         this.head = head;
-        this.observer = observer;
+        this.report = report;
         this.seen = new AtomicReference<>(head.get().ref());
     }
 
@@ -33,7 +33,7 @@ final class LostCommitCheck implements BranchListener {
         HeadRef before = Objects.requireNonNull(seen.get());
         BranchHead now = head.get();
         if (seen.compareAndSet(before, now.ref()) && before.birth() == now.birth() && lacks(now.commit(), before)) {
-            observer.storeWentBack("branch '" + branch + "' was at commit " + before.commit() + " (sequence "
+            report.accept("branch '" + branch + "' was at commit " + before.commit() + " (sequence "
                     + before.sequence() + "), and is at " + now.commit().id() + " (sequence "
                     + now.commit().sequence() + ")");
         }

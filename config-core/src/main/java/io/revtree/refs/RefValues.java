@@ -16,8 +16,10 @@ final class RefValues {
 
     static BlobId id(String ref, ByteString bytes) {
         if (bytes.size() != BlobId.BYTES) {
-            throw SideRefs.explained(ref, new CorruptObjectException(
-                    "the ref " + ref + " names a commit with " + bytes.size() + " bytes, expected " + BlobId.BYTES));
+            throw SideRefs.explained(
+                    ref,
+                    new CorruptObjectException("the ref " + ref + " names a commit with " + bytes.size()
+                            + " bytes, expected " + BlobId.BYTES));
         }
         return BlobId.of(bytes.toByteArray());
     }

@@ -69,9 +69,12 @@ public final class SideRefs {
 
     /** Returns the exception for damage at or below a ref. For a side ref, it names the records and the remedy. */
     public static CorruptObjectException explained(String ref, CorruptObjectException damage) {
-        return isSide(ref) && !isDerived(ref) && !String.valueOf(damage.getMessage()).endsWith(REMEDY)
+        return isSide(ref)
+                        && !isDerived(ref)
+                        && !String.valueOf(damage.getMessage()).endsWith(REMEDY)
                 ? new CorruptObjectException(
-                        "Revtree's records in " + ref + " are damaged: " + damage.getMessage() + REMEDY, (Throwable) damage)
+                        "Revtree's records in " + ref + " are damaged: " + damage.getMessage() + REMEDY,
+                        (Throwable) damage)
                 : damage;
     }
 

@@ -31,7 +31,8 @@ public final class UnconfirmedTags {
         Collection<CommitObject> held = history.findById(refs.withDeadlines()).values();
         Set<BlobId> landed = new HashSet<>();
         Set<BlobId> takenBack = new HashSet<>();
-        for (CommitObject head : history.findById(held.isEmpty() ? Set.of() : refs.newest()).values()) {
+        for (CommitObject head :
+                history.findById(held.isEmpty() ? Set.of() : refs.newest()).values()) {
             SortedMap<Long, BlobId> own = new TreeMap<>();
             held.stream()
                     .filter(commit -> history.isFirstParentAncestor(commit, head))

@@ -147,8 +147,9 @@ public final class TreeCopier {
         place(StoreMeta.REF, needsVersionTwo ? StoreMeta.withFormatVersion(meta, StoreMeta.VERSION_NEWEST) : meta);
         names.delete(REF);
         if (!leftOut.isEmpty()) {
-            throw new CorruptObjectException("the copy has all commits, branches and tags, and can be used, but lacks records. "
-                    + leftOut.stream().map(Throwable::getMessage).collect(Collectors.joining(". ")));
+            throw new CorruptObjectException(
+                    "the copy has all commits, branches and tags, and can be used, but lacks records. "
+                            + leftOut.stream().map(Throwable::getMessage).collect(Collectors.joining(". ")));
         }
         return new CopyProgress(written, found, bytes);
     }

@@ -126,7 +126,7 @@ public final class TreeOpener {
             if (someHead() == null) {
                 createFirstBranch(meta);
             }
-            head = head(); // the branch may also have been created by another process meanwhile
+            head = head(); // another process may have created the branch meanwhile
         }
         TreeStore guarded = new TreeStore(store, meta.storeId(), settings.branch());
         if (schema == null) {

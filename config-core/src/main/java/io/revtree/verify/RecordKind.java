@@ -21,7 +21,8 @@ record RecordKind(String tags, String loss) {
 
     private static String loss(String name) {
         if (name.equals(SideRefs.DEADLINES)) {
-            return "commits that wait for a confirmation stay, and get a tag " + UnconfirmedTags.PREFIX + "ID; revert the unwanted ones";
+            return "commits that wait for a confirmation stay, and get a tag " + UnconfirmedTags.PREFIX
+                    + "ID; revert the unwanted ones";
         } else if (name.equals(SideRefs.PROPOSALS)) {
             return "all proposals and approvals are forgotten; their branches stay, and can be proposed again";
         } else if (name.startsWith(SideRefs.RECONCILER)) {

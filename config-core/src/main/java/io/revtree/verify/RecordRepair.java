@@ -44,7 +44,8 @@ final class RecordRepair {
      *
      * @param soundHead the newest commit if its state is sound; otherwise null
      */
-    private record Damage(List<VerifyFault> faults, @Nullable CommitObject soundHead) {}
+    private record Damage(
+            List<VerifyFault> faults, @Nullable CommitObject soundHead) {}
 
     private final KvStore store;
     private final HistoryCuts cuts;
@@ -95,9 +96,11 @@ final class RecordRepair {
                 return;
             }
             if (!writes || repair(ref, value, damage)) {
-                report.add(ref + (damage.soundHead == null
-                        ? ": the records are deleted, so " + RecordKind.of(ref).loss()
-                        : ": the damaged older states are dropped, and no record is lost"));
+                report.add(ref
+                        + (damage.soundHead == null
+                                ? ": the records are deleted, so "
+                                        + RecordKind.of(ref).loss()
+                                : ": the damaged older states are dropped, and no record is lost"));
                 return;
             }
         }
@@ -133,7 +136,11 @@ final class RecordRepair {
     /** Deletes objects that do not hash to their ids. New records may have the same ids, and some engines never write a blob twice. */
     private void deleteGarbled(List<VerifyFault> faults) {
         StoreMoment moment = store.moment();
-        List<BlobId> ids = faults.stream().map(VerifyFault::object).filter(Objects::nonNull).map(BlobId::parse).toList();
+        List<BlobId> ids = faults.stream()
+                .map(VerifyFault::object)
+                .filter(Objects::nonNull)
+                .map(BlobId::parse)
+                .toList();
         store.readBlobs(ids).forEach((id, stored) -> {
             try {
                 var unused = ObjectReader.pointsAt(id, stored);
@@ -146,8 +153,13 @@ final class RecordRepair {
     private boolean restart(String ref, byte[] value, CommitObject head) {
         ObjectBatch batch = new ObjectBatch();
         CommitInfo info = new CommitInfo(CommitObject.sideTransaction(), head.author(), "");
-        CommitObject first = CommitObject.write(head.root(), head.schema(), List.of(), 0, head.time(), info, null, batch);
-        return store.publish(batch.blobs(), ref, value, HeadRef.parse(ref, value).rebornAt(first).value());
+        CommitObject first =
+                CommitObject.write(head.root(), head.schema(), List.of(), 0, head.time(), info, null, batch);
+        return store.publish(
+                batch.blobs(),
+                ref,
+                value,
+                HeadRef.parse(ref, value).rebornAt(first).value());
     }
 
     private boolean delete(String ref, byte[] value) {
@@ -156,7 +168,8 @@ final class RecordRepair {
         if (SideRefs.isOfDeadlines(ref)) {
             Commits history = new Commits(store, new ObjectReader(store, 0), HistoryCutsSource.fixed(cuts));
             UnconfirmedTags.of(RefSnapshot.read(store), history)
-                    .forEach((tag, commit) -> new RefWriter(store).create(tag, TagRef.valid(commit).value()));
+                    .forEach((tag, commit) -> new RefWriter(store)
+                            .create(tag, TagRef.valid(commit).value()));
         }
         if (!new SideHeadRef(store, ref).delete(value)) {
             return false;

@@ -97,7 +97,14 @@ public final class Verifier {
     }
 
     private static Verification with(Verification found, List<String> recordRepairs) {
-        return new Verification(found.whole(), found.faults(), found.repaired(), found.takenRefs(), found.harmComplete(), found.harmless(), recordRepairs);
+        return new Verification(
+                found.whole(),
+                found.faults(),
+                found.repaired(),
+                found.takenRefs(),
+                found.harmComplete(),
+                found.harmless(),
+                recordRepairs);
     }
 
     private static Verification verify(KvStore store, boolean deletesDerived, Consumer<VerifyProgress> progress) {

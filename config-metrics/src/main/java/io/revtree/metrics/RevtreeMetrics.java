@@ -116,7 +116,7 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     private Counter deadlineCounter(String outcome) {
         return Counter.builder("revtree.deadlines.ended")
-                .description("Commits with a deadline that this root has confirmed or taken back")
+                .description("Commits with a deadline that were confirmed or taken back")
                 .tags(tags)
                 .tag("outcome", outcome)
                 .register(registry);

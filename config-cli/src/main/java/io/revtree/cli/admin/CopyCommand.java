@@ -12,6 +12,7 @@ import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.UnconfirmedTags;
+import io.revtree.service.root.RootService;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.List;
@@ -87,7 +88,7 @@ public final class CopyCommand extends Subcommand {
                 .findFirst()
                 .orElse(StoreAddress.MAIN);
         try (ConfigRoot root = ConfigRoot.builder(copy).branch(branch).load()) {
-            UnconfirmedNotes.of(root.tags()).forEach(note -> terminal.errorLine("revtree: " + note));
+            UnconfirmedNotes.of(new RootService(root, false)).forEach(note -> terminal.errorLine("revtree: " + note));
         }
     }
 

@@ -86,7 +86,8 @@ public final class VerifyCommand extends StoreCommand {
         found.harmless()
                 .forEach(fault -> out.line(fault + "; this is harmless, since reads do without it, and " + remedy()));
         boolean areRecordsRepaired = repairs && good == null;
-        found.recordRepairs().forEach(repair -> out.line((areRecordsRepaired ? "repaired " : "with --repair, ") + repair));
+        found.recordRepairs()
+                .forEach(repair -> out.line((areRecordsRepaired ? "repaired " : "with --repair, ") + repair));
         VerifyProgress total = found.whole();
         long unlisted = total.faults() - found.faults().size();
         if (unlisted > 0) {
@@ -107,7 +108,9 @@ public final class VerifyCommand extends StoreCommand {
                     + (good == null
                             ? "repair it from a copy of the tree with --repair-from"
                             : "the store in --repair-from does not have the missing objects either")
-                    + (areRecordsRepaired || found.recordRepairs().isEmpty() ? "" : ". If no copy has the damaged records, run revtree verify --repair")
+                    + (areRecordsRepaired || found.recordRepairs().isEmpty()
+                            ? ""
+                            : ". If no copy has the damaged records, run revtree verify --repair")
                     + ". Everything else can still be read");
         }
     }

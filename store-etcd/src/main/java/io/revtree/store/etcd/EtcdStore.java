@@ -217,10 +217,13 @@ final class EtcdStore implements KvStore {
         }
         quota.checkIfDue();
         try {
-            return cluster.ask(KVGrpc.getTxnMethod(), publish.last(), Request.Kind.WRITE).getSucceeded();
+            return cluster.ask(KVGrpc.getTxnMethod(), publish.last(), Request.Kind.WRITE)
+                    .getSucceeded();
         } catch (UnknownOutcomeException e) {
             // A full etcd has answered, so the write cannot land later, and a read tells whether it has.
-            throw Faults.isFull(Status.fromThrowable(e)) && isKnownToHold(ref, expected) ? Faults.full(cluster.toString(), e) : e;
+            throw Faults.isFull(Status.fromThrowable(e)) && isKnownToHold(ref, expected)
+                    ? Faults.full(cluster.toString(), e)
+                    : e;
         }
     }
 

@@ -101,7 +101,8 @@ public final class EtcdStoreProvider implements KvStoreProvider {
         Duration request = url.duration("requestTimeout", REQUEST_TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         List<Endpoint> endpoints = connecting.apply(connect);
         String servers = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        return EtcdStore.open(new Cluster(endpoints, login, connect, request, new Faults(servers, keys.root())), keys, quota);
+        return EtcdStore.open(
+                new Cluster(endpoints, login, connect, request, new Faults(servers, keys.root())), keys, quota);
     }
 
     /** Returns user and password as the URL names them at each call; null if it names none. */

@@ -20,8 +20,9 @@ record Faults(String servers, String root) {
 
     private static final String MAY_HAVE_LANDED = "; it may have landed or not, read to find out";
 
-    private static final String FULL_REMEDY = "; restart etcd with a higher --quota-backend-bytes and run etcdctl alarm disarm, then"
-            + " free space with revtree prune, revtree gc, etcdctl compact and etcdctl defrag";
+    private static final String FULL_REMEDY =
+            "; restart etcd with a higher --quota-backend-bytes and run etcdctl alarm disarm, then"
+                    + " free space with revtree prune, revtree gc, etcdctl compact and etcdctl defrag";
 
     static boolean isFull(Status status) {
         return textOf(status).contains("database space exceeded");
@@ -30,7 +31,8 @@ record Faults(String servers, String root) {
     /** Returns the exception for a write that a full etcd is known to have refused. */
     static StoreUnavailableException full(String servers, UnknownOutcomeException answer) {
         return new StoreUnavailableException(
-                "etcd at " + servers + " is full and refuses writes: " + textOf(Status.fromThrowable(answer)) + FULL_REMEDY,
+                "etcd at " + servers + " is full and refuses writes: " + textOf(Status.fromThrowable(answer))
+                        + FULL_REMEDY,
                 answer.getCause());
     }
 

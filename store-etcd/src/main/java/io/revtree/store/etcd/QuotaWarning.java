@@ -65,9 +65,11 @@ final class QuotaWarning {
                 double size = value(metrics, "etcd_mvcc_db_total_size_in_bytes");
                 double quota = value(metrics, "etcd_server_quota_backend_bytes");
                 if (quota > 0 && size >= SHARE_MAX * quota) {
-                    return Optional.of("etcd at " + member + " uses " + Math.round(100 * size / quota) + " % of its quota of "
-                            + Math.round(quota) + " bytes, and refuses all writes when it is full; free space with revtree prune,"
-                            + " revtree gc, etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes");
+                    return Optional.of(
+                            "etcd at " + member + " uses " + Math.round(100 * size / quota) + " % of its quota of "
+                                    + Math.round(quota)
+                                    + " bytes, and refuses all writes when it is full; free space with revtree prune,"
+                                    + " revtree gc, etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes");
                 }
             } catch (IOException | RuntimeException e) {
                 LOG.debug("etcd at {} does not tell its quota", member, e);

@@ -25,7 +25,12 @@ class QuotaWarningTest {
         });
         server.start();
         try {
-            return new QuotaWarning(List.of(new HostPort(loopback.getHostAddress(), server.getAddress().getPort())), null).find();
+            return new QuotaWarning(
+                            List.of(new HostPort(
+                                    loopback.getHostAddress(),
+                                    server.getAddress().getPort())),
+                            null)
+                    .find();
         } finally {
             server.stop(0);
         }
@@ -41,7 +46,8 @@ class QuotaWarningTest {
 
     @Test
     void aDatabaseNearItsQuotaIsReported() throws IOException {
-        assertThat(warningFor(metrics("6.5536e+06", "8e+06")).orElseThrow()).contains("82 % of its quota of 8000000 bytes");
+        assertThat(warningFor(metrics("6.5536e+06", "8e+06")).orElseThrow())
+                .contains("82 % of its quota of 8000000 bytes");
     }
 
     @Test
