@@ -54,7 +54,8 @@ final class AlertTimeline {
                 .distinct()
                 .map(name -> Map.of("series", name, "values", values(name)))
                 .toList();
-        Map<String, Object> test = Map.<String, Object>of("interval", "1m", "input_series", series, "promql_expr_test", checks);
+        Map<String, Object> test =
+                Map.<String, Object>of("interval", "1m", "input_series", series, "promql_expr_test", checks);
         Files.writeString(
                 folder.resolve("test.json"),
                 new Gson().toJson(Map.<String, Object>of("rule_files", List.of("rules.yaml"), "tests", List.of(test))));
