@@ -12,6 +12,7 @@ import io.revtree.history.Commits;
 import io.revtree.merge.MergeSettings;
 import io.revtree.object.ObjectBatch;
 import io.revtree.repository.Repository;
+import io.revtree.secrets.CommitKeys;
 import io.revtree.secrets.SecretMerge;
 import io.revtree.store.BlobId;
 import io.revtree.tree.NodeChange;
@@ -82,9 +83,9 @@ final class WayBack {
         this.types = repository.storedContext(schema);
         this.commits = repository.commits();
         // With a key, the list of what stays would tell a writer whether a guess equals the old secret.
-        SecretMerge usual = repository.merger(schema, null);
+        SecretMerge usual = repository.merger(schema, CommitKeys.NONE);
         this.merger = new SecretMerge(
-                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()), usual.secrets(), null);
+                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()), usual.secrets(), CommitKeys.NONE, List::of);
     }
 
     /**

@@ -16,7 +16,6 @@ import io.revtree.Conflict;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
-import io.revtree.Region;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
@@ -118,7 +117,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
 
     private FolderOutcome merge(
             Folder folder, ApplyOptions how, CommitOptions rights, WriteOptions options, IntConsumer progress) {
-        ConfigBranch target = target(rights, filter.permit().revealable() == Region.ALL, options);
+        ConfigBranch target = target(rights, options);
         return results.of(() -> {
             PreparedApply apply = new Deciding(root, target, options.choices(), results)
                     .merging(decide -> target.prepareApply(folder, how, decide, progress));
@@ -181,7 +180,7 @@ final class BranchHead extends SnapshotState implements TreeHead {
         }
         NamedPlaces named = new NamedPlaces(filter, snapshot, this::schemaOf);
         named.check(write);
-        ConfigBranch target = target(rights, named.mayUseKey(write), options);
+        ConfigBranch target = target(rights, options);
         return results.of(() -> reliance(target).of(write(target, write, options), write, this::editRun));
     }
 
@@ -205,8 +204,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
         return ProposalOpener.guard(filter.permit(), branch(), Passage.DIRECT).branch();
     }
 
-    private ConfigBranch target(CommitOptions rights, boolean mayUseKey, WriteOptions options) {
-        return branch.with(mayUseKey ? rights : rights.withoutKeyring()).with(commitOptions(options));
+    private ConfigBranch target(CommitOptions rights, WriteOptions options) {
+        return branch.with(filter.permit().limitingKey(rights)).with(commitOptions(options));
     }
 
     private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
