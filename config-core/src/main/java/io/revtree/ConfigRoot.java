@@ -139,13 +139,15 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * Copies a tree with all its history, branches and tags to an empty store. All ids and the format version stay the same, and each object
      * is read back from the target. The source may be in use; the copy has its state at the beginning. Nobody else may
      * write to the target meanwhile. If the copy is interrupted, the next one between the same stores continues it;
-     * until it is complete, the target holds no tree. Deadlines are not copied, so a commit that waits for its confirmation stays in the copy.
+     * until it is complete, the target holds no tree. Deadlines are not copied, so a commit that waits for its confirmation stays in the copy,
+     * where it gets a tag {@code unconfirmed/ID}.
      *
      * @param from the store to read
      * @param to the store to write, which must be empty
      * @throws NoTreeException if the source holds no tree
      * @throws TreeExistsException if the target is not empty
-     * @throws CorruptObjectException if an object of the source is missing or damaged
+     * @throws CorruptObjectException if an object of the source is missing or damaged; if only Revtree's own records are, the copy is
+     *     complete without them
      */
     public static void copy(KvStore from, KvStore to) {
         copy(from, to, progress -> {});
@@ -258,6 +260,18 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public static Verification repairIndexes(KvStore damaged, Consumer<VerifyProgress> progress) {
         return Verifier.repairDerived(damaged, progress);
+    }
+
+    /**
+     * Does what {@link #repairIndexes} does, and also deletes the records of proposals, deadlines, a reconciler or a folder if they are
+     * damaged. {@link Verification#recordRepairs} of a verification tells beforehand what would be lost.
+     *
+     * @param damaged the store, which others may use meanwhile
+     * @param progress called in this thread; must be quick and not throw
+     * @return the repairs, and the faults that are left
+     */
+    public static Verification repairRecords(KvStore damaged, Consumer<VerifyProgress> progress) {
+        return Verifier.repairRecords(damaged, progress);
     }
 
     /**

@@ -79,6 +79,11 @@ final class DeadlineRecords {
         return !repository.store().listRefs(TAGS).isEmpty();
     }
 
+    /** Returns false if no merge is unconfirmed. This reads no object. */
+    boolean holdsAMerge() {
+        return repository.store().listRefs(TAGS).keySet().stream().anyMatch(tag -> tag.endsWith("/merged"));
+    }
+
     /** Reads all records, by the sequences of their commits. While they are unchanged, this returns the same list for one call of the store. */
     List<Entry> read() {
         for (int reads = 1; ; reads++) {

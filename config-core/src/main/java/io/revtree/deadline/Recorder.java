@@ -107,6 +107,9 @@ final class Recorder implements DeadlineGuard {
 
     @Override
     public List<CommitObject> waitingMerges(Branch branch, BranchHead head, CommitObject merged) {
+        if (!records.holdsAMerge()) {
+            return List.of(); // so that damaged records stop no ordinary merge
+        }
         Commits commits = repository.commits().with(branch.unpublished());
         return undecided(branch, commits, head.commit())
                 .filter(entry -> !entry.getMerged().isEmpty()

@@ -320,9 +320,18 @@ final class Requests implements Confirmations {
                 orNull(entry.getReconciler()),
                 orNull(reason(entry)),
                 entry.getResult().isEmpty() ? null : new CommitId(DeadlineRecords.id(entry.getResult())),
-                visible.visible() == NodeSet.ALL || entry.getProblem().isEmpty()
-                        ? orNull(entry.getProblem())
-                        : "the decision cannot be carried out; an admin sees why");
+                problem(entry));
+    }
+
+    private @Nullable String problem(Entry entry) {
+        boolean isOverdue = entry.getState() == State.TAKING_BACK
+                || (entry.getState() == State.WAITING && countdowns.leftMicros(entry) == 0);
+        // A full store cannot record why a rollback fails.
+        String problem =
+                isOverdue && entry.getProblem().isEmpty() ? repository.writeProblem() : orNull(entry.getProblem());
+        return problem == null || visible.visible() == NodeSet.ALL
+                ? problem
+                : "the decision cannot be carried out; an admin sees why";
     }
 
     private String reason(Entry entry) {
