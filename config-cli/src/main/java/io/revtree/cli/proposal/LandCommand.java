@@ -2,6 +2,7 @@ package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
+import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.format.ProposalLines;
@@ -11,6 +12,7 @@ import io.revtree.service.Proposal;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,9 +43,12 @@ public final class LandCommand extends ProposalCommand {
             description = "Do not wait for the confirmation; leave the deadline to a running server or reconciler.")
     private boolean isDetached;
 
+    @Mixin
+    private KeyFileOption key = new KeyFileOption();
+
     @Override
     protected void run(Output out) {
-        try (TreeConnection tree = openToWrite(author())) {
+        try (TreeConnection tree = openToCommit(author(), key, false)) {
             Proposal proposal = review(tree, id, 0).proposal();
             Supplier<Outcome> landing = () -> tree.service().proposals().land(id, expect, 0);
             refusals(tree, out, proposal).run(() -> {

@@ -56,7 +56,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         String target = permit.judgedAs(branch);
         return target.equals(branch)
                 ? new WriteGuard(permit, branch, passage)
-                : new WriteGuard(permit, target, passage == Passage.DIRECT ? Passage.PROPOSAL : passage);
+                : new WriteGuard(permit, target, passage == Passage.DIRECT ? Passage.PROPOSAL : passage, branch);
     }
 
     Proposal ofBranch(String branch, String into, String title, @Nullable Deadline deadline) {

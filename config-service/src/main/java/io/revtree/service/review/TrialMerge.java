@@ -119,9 +119,9 @@ final class TrialMerge {
                         + entry.getBranch() + "' already; reject the proposal");
     }
 
-    /** Returns the target for the merge. Without the private key, all callers get the same change. */
+    /** Returns the target for the merge. A secret that gets the present key has the same change id for all callers. */
     private ConfigBranch target(CommitGuard guard) {
-        CommitOptions merging = options.withoutKeyring().guardedBy(guard);
+        CommitOptions merging = permit.limitingKey(options).guardedBy(guard);
         Deadline deadline = ProposalView.deadline(entry);
         return root.branch(entry.getInto()).with(deadline == null ? merging : merging.deadline(deadline));
     }
