@@ -184,9 +184,7 @@ final class SchemaChanges {
         }
         if (!shape(was, before).equals(shape(now, after))) {
             // A rule does not hold for an optional field that is unset, nor for a field that is not stored.
-            boolean weakens = ruled.contains(was)
-                    || (role(proto(was, before)) == FieldRole.READ_ONLY
-                            && role(proto(now, after)) != FieldRole.READ_ONLY);
+            boolean weakens = ruled.contains(was);
             lines.add(new SchemaChange(
                     "~ %s; was %s".formatted(described, old.substring(old.indexOf(": ") + 2)), weakens));
         }

@@ -254,7 +254,7 @@ class SameAnswersTest {
         String words = "+ &=?#\"ü😀";
         Proposals remote = site.remote.proposals();
         assertThat(remote.propose("lab", null, words, new Deadline(Duration.ofSeconds(90), null)))
-                .isEqualTo(site.local.proposals().review(1, 0).proposal());
+                .isEqualTo(site.local.proposals().list(false).get(0));
         assertSame("twice", service -> service.proposals().propose("lab", "main", "again", null));
         site.root.branch("twin", "lab");
         long id = remote.propose("twin", "main", "again", null).id();
@@ -263,6 +263,7 @@ class SameAnswersTest {
         Runnable compare = () -> {
             assertSame("open", service -> service.proposals().list(false));
             assertSame("all", service -> service.proposals().list(true));
+            assertSame("status", service -> service.proposals().list(true, "/single", true));
             for (int changesMax : List.of(0, 1, 1_000)) {
                 LongStream.rangeClosed(1, 3)
                         .forEach(each ->
@@ -425,7 +426,7 @@ class SameAnswersTest {
                         "decided",
                         service -> service.head(null)
                                 .write(stale, new WriteOptions("m", true, null, decided, 1, "/items/a"))))
-                .endsWith("\"2\"}, null, null]");
+                .endsWith("\"2\"}, null, null, []]");
         assertThat(same("malformed", service -> service.head(null).write(assigning("/items/a", "n"), COMMIT)))
                 .contains("RequestException");
         assertThat(same("branch", service -> service.head("none").commit())).contains("RevisionNotFound");
