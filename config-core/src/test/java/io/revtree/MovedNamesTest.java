@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.store.KvStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schemas in which a name has another number than before, so that stored values would get another meaning. */
 class MovedNamesTest {
@@ -132,6 +135,46 @@ class MovedNamesTest {
             assertThatThrownBy(() -> root.merge("other"))
                     .isInstanceOf(SchemaMismatchException.class)
                     .hasMessageContaining("AUTO");
+        }
+    }
+
+    @Test
+    void aFastForwardTakesBothStepsOfAReuse() {
+        try (ConfigRoot root = create()) {
+            root.branch("other", "main");
+            upgrade("other", modes("UNSET", "AUTO", "OFF"));
+            upgrade("other", modes("UNSET", "AUTO", "OFF", "ON"));
+
+            root.merge("other");
+
+            assertThat(numberOfOn(root)).isEqualTo(3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBranchFromBeforeAReuseIsMergedWithItsValuesAndOptions(boolean hasOwnSchema) {
+        try (ConfigRoot root = create()) {
+            FieldDescriptor mode = first.root().findFieldByName("mode");
+            root.branch("other", "main")
+                    .update(
+                            "/",
+                            DynamicMessage.newBuilder(first.root())
+                                    .setField(mode, mode.getEnumType().findValueByName("ON"))
+                                    .build());
+        }
+        upgrade("other", first.toBuilder().deepMerge().build());
+        Schema newest = modes("UNSET", "AUTO", "OFF", "ON");
+        upgrade("main", modes("UNSET", "AUTO", "OFF"));
+        upgrade("main", newest);
+
+        try (ConfigRoot root = hasOwnSchema ? ConfigRoot.builder(store, newest).load() : ConfigRoot.load(store)) {
+            assertThat(root.diff("other~2", "other").count()).isOne();
+            root.merge("other");
+
+            assertThat(numberOfOn(root)).isEqualTo(3);
+            assertThat(root.get("/").toString()).contains("mode: AUTO");
+            assertThat(root.head().schema().isDeepMerge()).isTrue();
         }
     }
 

@@ -287,17 +287,6 @@ public final class Schemas {
                 || read(other).extendsOrEquals(read(one));
     }
 
-    /**
-     * Checks that a fast-forward can take a branch from one schema to another.
-     *
-     * @throws SchemaMismatchException if a name moves to another number
-     */
-    public void checkFastForward(BlobId from, BlobId to) {
-        if (!from.equals(to)) {
-            read(to).checkKeepsNumbersOf(read(from));
-        }
-    }
-
     /** Returns two schemas that commits link, which are read when they are needed. */
     public SchemaPair pair(BlobId before, BlobId after) {
         return new SchemaPair(this::read, before, after);

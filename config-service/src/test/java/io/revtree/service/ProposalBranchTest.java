@@ -74,4 +74,14 @@ class ProposalBranchTest {
                 .extracting(Outcome::kind)
                 .containsOnly(Outcome.Kind.COMMITTED);
     }
+
+    @Test
+    void theProposerBringsItBackWithItsApproval() {
+        String head = root.at(BRANCH).commit().id().toString();
+        root.deleteBranch(BRANCH);
+
+        network.service("anna").setRef(RefKind.BRANCH, BRANCH, head, RefCondition.NONE);
+
+        assertThat(network.as("anna").land(1, null, 0).kind()).isEqualTo(Outcome.Kind.COMMITTED);
+    }
 }

@@ -114,4 +114,29 @@ class ProposalStatusTest {
                 .extracting(Commit::author)
                 .isEqualTo("anna");
     }
+
+    @Test
+    void aReaderOfAPartSeesTheSchemaChangeButNoMoveToAHiddenPlace() {
+        root.branch("work", "main").transactVoid(edit -> edit.move(FREE, "/devices/hidden"));
+        try (ConfigRoot other = ConfigRoot.builder(
+                        network.store,
+                        root.head().schema().toBuilder().deepMerge().build())
+                .branch("work")
+                .load()) {
+            other.upgradeSchema("merge deeply");
+        }
+        network.as("anna").propose("work", null, "rename", null);
+        network.grants.put("dora", List.of(Grant.reading(FREE + "/**")));
+        Runnable compare = () -> {
+            FirstChanges whole = network.as("bob").review(1, 100).change().changes();
+            FirstChanges part = network.as("dora").review(1, 100).change().changes();
+            assertThat(whole.moves()).containsEntry(FREE, "/devices/hidden");
+            assertThat(part.moves()).isEmpty();
+            assertThat(part.schema()).isNotEmpty().isEqualTo(whole.schema());
+        };
+
+        compare.run();
+        network.as("admin").land(1, null, 0);
+        compare.run();
+    }
 }
