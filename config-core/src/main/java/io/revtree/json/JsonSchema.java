@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +39,7 @@ final class JsonSchema {
 
     private static final String SEALED = "-sealed";
     private static final String OWN_MEMBERS = "^@(type|base64|unknown)$";
+    private static final Set<String> NULLABLE = Set.of("google.protobuf.Value", "google.protobuf.NullValue");
 
     private final JsonTypes types;
     private final Set<String> secrets;
@@ -151,17 +153,34 @@ final class JsonSchema {
         return text.replaceAll("[\\\\^$.*+?()\\[\\]{}|]", "\\\\$0");
     }
 
-    /** Returns the members that cannot stand beside each member of a oneof. Each pair is named once. */
+    /** Returns, for each member of a oneof, the condition that it is unset or the later members are. */
     private JsonObject exclusions(Descriptor type) {
         JsonObject exclusions = new JsonObject();
         for (OneofDescriptor oneof : type.getRealOneofs()) {
             List<String> names = oneof.getFields().stream().flatMap(this::names).toList();
             for (int i = 0; i < names.size() - 1; i++) {
-                JsonObject later = object("enum", texts(names.subList(i + 1, names.size())));
-                exclusions.add(names.get(i), object("propertyNames", object("not", later)));
+                JsonObject condition = object("if", unset(type, names.subList(i, i + 1)));
+                condition.add("else", unset(type, names.subList(i + 1, names.size())));
+                exclusions.add(names.get(i), condition);
             }
         }
         return exclusions;
+    }
+
+    /** Returns the schema of an object in which some members are absent, or null where null is not a value. */
+    private JsonObject unset(Descriptor type, List<String> names) {
+        JsonObject members = new JsonObject();
+        names.stream()
+                .collect(Collectors.partitioningBy(
+                        name -> NULLABLE.contains(typeName(Objects.requireNonNull(types.field(type, name)))),
+                        Collectors.mapping(JsonSchema::quoted, Collectors.joining("|"))))
+                .forEach((isNullable, pattern) -> {
+                    if (!pattern.isEmpty()) {
+                        JsonObject set = isNullable ? new JsonObject() : object("not", typed("null"));
+                        members.add("^(" + pattern + ")$", object("not", set));
+                    }
+                });
+        return object("patternProperties", members);
     }
 
     private static String description(FieldDescriptor field) {

@@ -82,7 +82,8 @@ final class ScalarSchemas {
     /** Returns the schema of the keys of a map. */
     static JsonObject key(FieldDescriptor key) {
         JsonElement pattern = of(key).get("pattern");
-        return pattern == null ? new JsonObject() : object("pattern", pattern);
+        // An editor takes YAML's merge key for a name.
+        return pattern == null ? new JsonObject() : object("pattern", new JsonPrimitive(pattern.getAsString() + "|^<<$"));
     }
 
     static JsonObject time() {

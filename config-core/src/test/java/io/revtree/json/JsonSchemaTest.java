@@ -2,6 +2,7 @@ package io.revtree.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.BoolValue;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -100,6 +101,7 @@ class JsonSchemaTest {
                 "{'double_value': '-Infinity', 'float_value': '1e3', 'bool_value': 'true'}",
                 "{'string_value': 1.10, 'text': true}",
                 "{'bytes_value': '-_8'}",
+                "{'text': null, 'boxed': 'b'}",
                 "{'timestamp': '2026-01-31 12:00:00.5+01:00', 'duration': '-0.25s', 'fieldMask': 'a,bC'}",
                 "{'any': null, 'anys': null, 'any_by_name': null, 'duration': null, 'empty': null, 'text': null}",
                 "{'value_by_number': {'-1': [null, {}]}, 'null_value_by_bool': {'true': 'NULL_VALUE'}}",
@@ -174,5 +176,20 @@ class JsonSchemaTest {
         assertThat(errors(schema, "{'kind': 'a', 'backup': {'backup': {'kind': 'a'}}}"))
                 .isEmpty();
         assertThat(errors(schema, "{'backup': {'kind': 'a'}}")).isNotEmpty();
+    }
+
+    @Test
+    void theMergeKeyOfYamlIsValidAmongNumbers() {
+        assertThat(errors(PLAIN, "{'value_by_number': {'<<': {}, '1': 1}}")).isEmpty();
+    }
+
+    @Test
+    void nullBesideAMemberOfAOneofIsValidUnlessItIsAValue() {
+        for (var member : TYPE.findFieldByName("text").getRealContainingOneof().getFields()) {
+            String json = "{'text': 'a', '" + member.getName() + "': null}";
+            if (!member.getName().equals("text")) {
+                assertThat(errors(PLAIN, json).isEmpty()).as(json).isEqualTo(catchThrowable(() -> CODEC.read(json(json), TYPE)) == null);
+            }
+        }
     }
 }
