@@ -10,10 +10,12 @@ import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
 import io.revtree.tree.PathPattern;
 import io.revtree.tree.Tree;
+import io.revtree.walk.NodePlace;
 import io.revtree.wire.Canonical;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,16 @@ public final class Coverage {
     record Step(ChildField field, @Nullable Key key) {}
 
     /** A pattern in the tree's own spelling, with its steps. */
-    record Route(String pattern, List<Step> steps) {}
+    record Route(String pattern, List<Step> steps) {
+
+        boolean overlaps(Route other) {
+            return IntStream.range(0, Math.min(steps.size(), other.steps.size())).allMatch(i -> {
+                Step one = steps.get(i);
+                Step two = other.steps.get(i);
+                return one.field.number() == two.field.number() && (one.key == null || two.key == null || one.key.equals(two.key));
+            });
+        }
+    }
 
     /**
      * A place in the tree with the patterns that match it or can match below it.
@@ -229,6 +240,15 @@ public final class Coverage {
     /** Returns the patterns in the tree's own spelling, each once. */
     public List<String> patterns() {
         return routes.stream().map(Route::pattern).toList();
+    }
+
+    /** Returns whether a node can be covered by both. */
+    boolean overlaps(Coverage other) {
+        return routes.stream().anyMatch(route -> other.routes.stream().anyMatch(route::overlaps));
+    }
+
+    Position at(NodePlace place) {
+        return place.isRoot() ? start() : at(place.parent()).below(place.field(), place.key());
     }
 
     Position start() {

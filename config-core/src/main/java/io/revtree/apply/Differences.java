@@ -8,10 +8,14 @@ import io.revtree.apply.FolderProtos.Difference;
 import io.revtree.collection.EditOwner;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
+import io.revtree.schema.NodeType;
 import io.revtree.secrets.CopySealer;
+import io.revtree.secrets.FormerTexts;
 import io.revtree.tree.Container;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
+import io.revtree.walk.NodePair;
+import io.revtree.walk.NodePlace;
 import io.revtree.wire.Canonical;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +27,12 @@ final class Differences {
     private final List<Difference> found = new ArrayList<>();
     private final List<Step> way = new ArrayList<>();
     private final @Nullable CopySealer sealer;
+    private final FormerTexts former;
+    private final NodeType root;
 
-    private Differences(@Nullable CopySealer sealer) {
+    private Differences(NodeType root, @Nullable CopySealer sealer, FormerTexts former) {
+        this.root = root;
+        this.former = former;
         this.sealer = sealer;
     }
 
@@ -32,9 +40,10 @@ final class Differences {
      * Compares two sealed trees with one context.
      *
      * @param sealer seals the values that have become secrets since the files had them; null for a tree without secrets
+     * @param former receives the texts that the sealer replaces
      */
-    static List<Difference> between(Tree anchor, Tree files, Coverage coverage, @Nullable CopySealer sealer) {
-        Differences differences = new Differences(sealer);
+    static List<Difference> between(Tree anchor, Tree files, Coverage coverage, @Nullable CopySealer sealer, FormerTexts former) {
+        Differences differences = new Differences(files.context().rootType(), sealer, former);
         differences.compare(coverage.start(), anchor.root(), files.root());
         return differences.found;
     }
@@ -77,7 +86,12 @@ final class Differences {
     private ByteString own(Node node) {
         Message own = node.message();
         Message sealed = sealer == null ? own : sealer.seen(own, node.type(), null, () -> Coverage.path(way));
-        return ByteString.copyFrom(sealed == own ? node.own() : Canonical.encode(node.shape(), sealed.toByteArray()));
+        if (sealed == own) {
+            return ByteString.copyFrom(node.own());
+        }
+        Node next = node.withOwn(Canonical.encode(node.shape(), sealed.toByteArray()));
+        former.link(new NodePair(NodePlace.of(root, Coverage.path(way)), node, next));
+        return ByteString.copyFrom(next.own());
     }
 
     /** Returns the sealed tree that differs so from that of a commit. */

@@ -11,10 +11,13 @@ import io.revtree.FaultKind;
 import io.revtree.FolderException;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RuleViolationException;
+import io.revtree.SecretException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.apply.FolderProtos.Application;
+import io.revtree.apply.FolderProtos.Content;
 import io.revtree.apply.FolderProtos.Receipt;
 import io.revtree.commit.BranchHead;
 import io.revtree.commit.BranchUpdate;
@@ -34,6 +37,7 @@ import io.revtree.secrets.TreeSecrets;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;
 import io.revtree.thread.Retries;
+import io.revtree.tree.Tree;
 import io.revtree.write.BranchWriter;
 import io.revtree.write.ConflictDecider;
 import java.util.List;
@@ -138,7 +142,7 @@ public final class FolderCommit implements PreparedApply {
     }
 
     private Base baseOf(BranchHead head) {
-        return new Base(repository, records, writer.branch().name(), head.commit(), folder);
+        return new Base(repository, records, writer.branch().name(), head.commit());
     }
 
     private FileTree filesFor(BranchHead head) {
@@ -157,6 +161,7 @@ public final class FolderCommit implements PreparedApply {
         private final CommitInfo info = writer.infos().apply(message);
         private final BranchHead start = writer.branch().refresh();
         private final Base base = baseOf(start);
+        private final BaseSearch.Found found = new BaseSearch(repository, start, base, folder).run();
         private Function<Conflict, MergeChoice> decide = decider;
         private volatile @Nullable FolderMerge merge;
         private volatile boolean hasRecorded;
@@ -172,17 +177,18 @@ public final class FolderCommit implements PreparedApply {
             CommitId commit =
                     expected == null || options.plannedAt() < 0 ? null : base.commitOf(expected, options.plannedAt());
             if (commit != null) {
-                CommitObject ofBase = base.commit();
-                report = new FolderReport(
-                        base.origin(),
-                        ofBase == null ? null : new CommitId(ofBase.id()),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        commit,
-                        false);
+                try {
+                    report = mergeInto(start).report(List.of(), commit);
+                } catch (SecretException | NodeNotFoundException e) {
+                    // The plan is applied, although its files no longer fit the tree.
+                    report = new FolderReport(found.origin(), found.commit(), List.of(), List.of(), List.of(), commit, true);
+                }
             }
             return commit != null;
+        }
+
+        private FolderMerge mergeInto(BranchHead head) {
+            return new FolderMerge(repository, head, base, found, filesFor(head), options, writer.keys());
         }
 
         @Nullable
@@ -198,7 +204,7 @@ public final class FolderCommit implements PreparedApply {
             if (now != start && !holdsFor(now)) {
                 return null;
             }
-            report = Objects.requireNonNull(merge).report(preview.conflicts());
+            report = Objects.requireNonNull(merge).report(preview.conflicts(), null);
             return preview;
         }
 
@@ -232,21 +238,20 @@ public final class FolderCommit implements PreparedApply {
 
         @Override
         public BranchUpdate onto(BranchHead head) {
-            FolderMerge made = repository.reading(
-                    start.commit(),
-                    () -> new FolderMerge(repository, head, base, filesFor(head), options, writer.keyring(), decide));
+            FolderMerge made = repository.reading(start.commit(), () -> mergeInto(head));
+            Tree result = repository.reading(start.commit(), () -> made.merge(decide));
             if (isStrict) {
                 made.checkReadOnly();
             }
             merge = made;
-            return new BranchUpdate.Change(made.result());
+            return new BranchUpdate.Change(result);
         }
 
         @Override
         public Consumer<Draft> announcer() {
             return draft -> {
                 CommitObject commit = draft.next().commit();
-                Application.Builder next = nextRecord()
+                Application.Builder next = base.successor(folder.exported())
                         .setReceipt(Receipt.newBuilder()
                                 .setCommit(FolderRecords.bytes(commit.id()))
                                 .setSequence(commit.sequence())
@@ -254,11 +259,15 @@ public final class FolderCommit implements PreparedApply {
                                         writer.branch().changeId(draft, info).blob()))
                                 .setHasDeadline(info.deadline() != null));
                 FolderMerge made = Objects.requireNonNull(merge);
-                report = made.report(List.of()); // a commit that has landed must not appear to fail by a later read
+                report = made.report(List.of(), null); // a commit that has landed must not appear to fail by a later read
+                Content content = made.nextBase(draft.next());
+                if (info.deadline() != null) {
+                    next.addUndos(made.undo(commit, content));
+                }
                 Base current = baseOf(draft.base());
                 hasRecorded = true;
                 if (!base.isSameAs(current)
-                        || !made.record(current, commit, draft.next().tree(), next)) {
+                        || !current.replace(content, next)) {
                     isOutdated = true;
                     throw StoredFolders.contention();
                 }
@@ -269,21 +278,14 @@ public final class FolderCommit implements PreparedApply {
         private boolean recordAt(BranchHead head) {
             FolderMerge made = Objects.requireNonNull(merge);
             Base current = baseOf(head);
-            Application.Builder next = nextRecord();
+            Application.Builder next = base.successor(folder.exported());
             if (!base.isSameAs(current)
-                    || !(made.keepsBase(next) || made.record(current, head.commit(), head.tree(), next))) {
+                    || !(made.keepsBase(next) || current.replace(made.nextBase(head), next))) {
                 return false;
             }
             records.settle();
-            report = made.report(List.of());
+            report = made.report(List.of(), null);
             return true;
-        }
-
-        private Application.Builder nextRecord() {
-            CommitId exported = folder.exported();
-            return exported == null
-                    ? Application.newBuilder()
-                    : Application.newBuilder().setExported(FolderRecords.bytes(exported.blob()));
         }
 
         private void settleQuietly() {

@@ -5,11 +5,14 @@ import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.apply.FolderProtos.Application;
+import io.revtree.apply.FolderProtos.Content;
 import io.revtree.apply.FolderProtos.Receipt;
 import io.revtree.apply.FolderProtos.Records;
+import io.revtree.apply.FolderProtos.Undo;
 import io.revtree.commit.SideBranch;
 import io.revtree.history.CommitObject;
 import io.revtree.history.Commits;
+import io.revtree.refs.HeadRef;
 import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
@@ -25,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,11 +59,21 @@ final class FolderRecords {
     /** A record with its commit. */
     record Anchored(Application application, CommitObject anchor) {}
 
+    /**
+     * An export of a folder.
+     *
+     * @param id the commit that its files name
+     * @param anchor the anchor of its content
+     * @param isMoved whether that anchor is later than the export
+     */
+    record Export(ByteString id, CommitObject anchor, Content content, boolean isMoved) {}
+
     private static final Comparator<Anchored> NEWEST_FIRST = Comparator.comparing(
                     Anchored::anchor, Commits.NEWEST_FIRST)
             .thenComparing(each -> -each.application.getNumber());
 
     private final Repository repository;
+    private final String name;
     private final SideBranch side;
 
     /** The beginning of the names of the tags. */
@@ -67,8 +81,34 @@ final class FolderRecords {
 
     FolderRecords(Repository repository, String name) {
         this.repository = repository;
+        this.name = name;
         this.side = new SideBranch(repository, SideRefs.FOLDER + name, Records.getDefaultInstance());
         this.tags = SideRefs.FOLDER + name + "/";
+    }
+
+    /** Returns the names of the folders that have refs of one kind. */
+    static SortedSet<String> names(Repository repository, String kind) {
+        repository.checkOpen();
+        return namesAfter(repository, kind + SideRefs.FOLDER, "/");
+    }
+
+    private static SortedSet<String> namesAfter(Repository repository, String prefix, String endRegex) {
+        return repository.store().listRefs(prefix).keySet().stream()
+                .map(ref -> ref.substring(prefix.length()).split(endRegex, 2)[0])
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the records of all other folders. */
+    List<FolderRecords> others() {
+        return names(repository, HeadRef.PREFIX).stream()
+                .filter(other -> !other.equals(name))
+                .map(other -> new FolderRecords(repository, other))
+                .toList();
+    }
+
+    /** Returns the transactions of the commits that can be taken back, or whose rollback the folders may not have followed yet. */
+    Set<String> transactionsWithDeadlines() {
+        return namesAfter(repository, TagRef.PREFIX + SideRefs.DEADLINE_TAGS, "[.]");
     }
 
     static ByteString bytes(BlobId id) {
@@ -193,15 +233,16 @@ final class FolderRecords {
 
     /** Decides the open records, and drops the records and tags that no branch needs. It writes nothing if there are none. */
     void settle() {
-        // The order of these reads matters: tags, records, heads.
+        // The order of these reads matters: tags, records, heads, deadlines.
         Set<String> listed = listTags();
         Records records = read();
         List<Map.Entry<String, CommitObject>> heads = heads();
+        Set<String> waiting = transactionsWithDeadlines();
 
         Set<String> landed = new HashSet<>();
         List<Anchored> held = new ArrayList<>();
         for (Anchored each : anchored(records)) {
-            if (each.application.getIsSettled() || tagIfLanded(each, heads)) {
+            if (each.application.getIsSettled() || tagIfLanded(each, heads, records)) {
                 held.add(each);
                 landed.add(each.application.getId());
             }
@@ -219,9 +260,22 @@ final class FolderRecords {
                 .map(Application::getId)
                 .collect(Collectors.toSet());
 
+        Set<String> decided = held.stream()
+                .flatMap(each -> each.application.getUndosList().stream())
+                .map(Undo::getTransaction)
+                .filter(transaction -> !waiting.contains(transaction))
+                .collect(Collectors.toSet());
+        Export export = records.hasMovedExport() ? export(records) : null;
+        boolean dropsExport = records.hasMovedExport() && (export == null || !export.isMoved);
+
         // Dropped records may have values that have become secrets, so the history of the side branch goes with them.
         Records settled = records(side.commitIfExists(
-                tree -> with(tree, settled(records(tree), landed, dropped)), () -> !dropped.isEmpty()));
+                tree -> {
+                    Records.Builder next = settled(records(tree), landed, dropped, decided);
+                    boolean isStale = dropsExport && next.getMovedExport().equals(records.getMovedExport());
+                    return with(tree, isStale ? next.clearMovedExport().clearMovedFrom() : next);
+                },
+                () -> !dropped.isEmpty() || !decided.isEmpty() || dropsExport));
         held.stream()
                 .filter(each -> !each.application.getIsSettled())
                 .forEach(each -> listed.add(tags + each.application.getId()));
@@ -247,7 +301,7 @@ final class FolderRecords {
         return heads;
     }
 
-    private boolean tagIfLanded(Anchored open, List<Map.Entry<String, CommitObject>> heads) {
+    private boolean tagIfLanded(Anchored open, List<Map.Entry<String, CommitObject>> heads, Records records) {
         if (heads.stream().noneMatch(head -> repository.commits().descendsFrom(head.getValue(), open.anchor))) {
             return false;
         }
@@ -256,8 +310,9 @@ final class FolderRecords {
         } catch (PrunedRevisionException e) {
             return false;
         }
-        if (!open.application.getExported().isEmpty()) {
-            releaseExport(BlobId.of(open.application.getExported().toByteArray()));
+        Export export = export(records);
+        if (export != null && export.id.equals(open.application.getExported())) {
+            deleteTag(tags + EXPORT, export.anchor.id());
         }
         return true;
     }
@@ -268,7 +323,7 @@ final class FolderRecords {
                         && bytes(head.getValue().id()).equals(application.getSentOn()));
     }
 
-    private static Records.Builder settled(Records records, Set<String> landed, Set<String> dropped) {
+    private static Records.Builder settled(Records records, Set<String> landed, Set<String> dropped, Set<String> decided) {
         List<Receipt> receipts = new ArrayList<>(records.getReceiptsList());
         Records.Builder settled = records.toBuilder().clearApplications().clearReceipts();
         for (Application each : records.getApplicationsList()) {
@@ -283,6 +338,7 @@ final class FolderRecords {
                                         .setIsSettled(true)
                                         .clearSentOn()
                                         .clearReceipt()
+.clearUndos().addAllUndos(each.getUndosList().stream().filter(undo -> !decided.contains(undo.getTransaction())).toList())
                                         .build()
                                 : each);
             }
@@ -290,30 +346,48 @@ final class FolderRecords {
         return settled.addAllReceipts(receipts.subList(Math.max(0, receipts.size() - RECEIPTS_MAX), receipts.size()));
     }
 
-    /** Returns the commit that is kept for an export; null if there is none. */
+    /** Returns the export that is kept; null if there is none. */
     @Nullable
-    CommitObject export() {
+    Export export(Records records) {
         String ref = TagRef.PREFIX + tags + EXPORT;
         byte[] value = repository.store().readRef(ref);
         BlobId id = value == null ? null : TagRef.parse(ref, value).commit();
-        return id == null ? null : repository.commits().find(id);
+        CommitObject anchor = id == null ? null : repository.commits().find(id);
+        if (anchor == null) {
+            return null;
+        }
+        return !records.getMovedFrom().isEmpty() && records.getMovedExport().getAnchor().equals(bytes(anchor.id()))
+                ? new Export(records.getMovedFrom(), anchor, records.getMovedExport(), true)
+                : new Export(bytes(anchor.id()), anchor, Contents.of(anchor, records.getExportPatternsList()), false);
     }
 
     void keepExport(CommitObject commit, Coverage coverage) {
-        Tree unused = side.commit(tree ->
-                with(tree, records(tree).toBuilder().clearExportPatterns().addAllExportPatterns(coverage.encoded())));
+        Tree unused = side.commit(tree -> with(
+                tree,
+                records(tree).toBuilder().clearExportPatterns().addAllExportPatterns(coverage.encoded()).clearMovedFrom()));
         repository.refs().hold(tags + EXPORT, commit);
     }
 
-    /** Stops keeping a commit for an export, if it is the one that is kept. */
-    void releaseExport(BlobId commit) {
-        deleteTag(tags + EXPORT, commit);
+    /** Keeps an export as a content with a later anchor, and releases its present one. */
+    void moveExport(Export export, CommitObject anchor, Content content) {
+        Tree unused = side.commitIfExists(
+                tree -> with(tree, records(tree).toBuilder().setMovedFrom(export.id).setMovedExport(content)), () -> true);
+        repository.refs().hold(tags + EXPORT, anchor);
     }
 
-    /** Deletes the side branch and the tags; returns false if there were none. */
-    boolean delete() {
+    /** Deletes the bases and their tags; returns false if there were none. The receipts stay, since they show that an export is outdated. */
+    boolean forget() {
         Set<String> listed = listTags();
-        boolean existed = side.delete();
+        Records records;
+        try {
+            records = read();
+        } catch (CorruptObjectException e) {
+            records = Records.getDefaultInstance(); // forgetting is the remedy for damaged records
+        }
+        Records.Builder rest = Records.newBuilder().addAllReceipts(records.getReceiptsList());
+        boolean existed = rest.getReceiptsCount() == 0
+                ? side.delete()
+                : side.commitIfExists(tree -> with(tree, rest), () -> true) != null && records.getApplicationsCount() > 0;
         listed.forEach(tag -> deleteTag(tag, null));
         return existed || !listed.isEmpty();
     }

@@ -1,6 +1,7 @@
 package io.revtree.apply;
 
 import io.revtree.NodeNotFoundException;
+import io.revtree.apply.Contents.Snapshot;
 import io.revtree.apply.Coverage.Position;
 import io.revtree.collection.EditOwner;
 import io.revtree.folder.ApplyOptions;
@@ -12,6 +13,7 @@ import io.revtree.tree.Container;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
 import io.revtree.tree.TreeContext;
+import io.revtree.walk.NodePair;
 import io.revtree.walk.NodePlace;
 import io.revtree.wire.Canonical;
 import io.revtree.wire.DeepContent;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A removal that is only listed stays in both.
  *   <li>A node that the folder never had is in neither.
- *   <li>A node that the files and the tree have both added is empty in the base, so that it merges by field.
+ *   <li>A node that the files and the tree have both added is empty in the base, so that it merges by field. A second base has the
+ *       fields of the tree there, so that a value which only the tree has conflicts: the file may spell out the default.
+ *   <li>A node whose file has moved to another folder is in neither.
  *   <li>A node that the base does not cover is equal in both, and {@link #unbased} if the head has it otherwise.
  * </ul>
  *
@@ -75,6 +80,9 @@ final class Sides {
     private final List<String> removals = new ArrayList<>();
     private final Set<String> emptyPatterns = new LinkedHashSet<>();
     private final Set<String> unbased = new LinkedHashSet<>();
+    private final List<String> handedOver = new ArrayList<>();
+    private final List<NodePair> addedByBoth = new ArrayList<>();
+    private final Predicate<NodePlace> isInOtherFolder;
     private final Tree base;
     private final Tree files;
 
@@ -84,23 +92,33 @@ final class Sides {
     /**
      * Makes the sides from three sealed trees with one context.
      *
-     * @param had the patterns of the base, outside of which its content means nothing
+     * @param isInOtherFolder tells the nodes that must not be removed
      */
-    Sides(Tree head, Tree stored, Coverage had, FileTree given, ApplyOptions options, DeepContent content) {
+    Sides(Tree head, Snapshot stored, FileTree given, ApplyOptions options, DeepContent content, Predicate<NodePlace> isInOtherFolder) {
+        this.isInOtherFolder = isInOtherFolder;
         this.context = head.context();
         this.content = content;
         this.options = options;
         this.usedPatterns = given.usedPatterns();
         head.keepSchema();
         Made root = node(
-                new At(NodePlace.root(context.rootType()), given.coverage().start(), had.start()),
-                new Given(head.root(), stored.root(), given.tree().root()));
+                new At(NodePlace.root(context.rootType()), given.coverage().start(), stored.coverage().start()),
+                new Given(head.root(), stored.tree().root(), given.tree().root()));
         this.base = head.withRoot(Objects.requireNonNull(root.base)).seal();
         this.files = head.withRoot(Objects.requireNonNull(root.file)).seal();
     }
 
-    Tree base() {
-        return base;
+    List<Tree> bases() {
+        Node root = base.root();
+        for (NodePair added : addedByBoth) {
+            root = added.place().changedIn(root, added.place().key(), empty -> empty.withOwn(added.ownBefore()));
+        }
+        return addedByBoth.isEmpty() ? List.of(base) : List.of(base, base.withRoot(root).seal());
+    }
+
+    /** Returns the topmost nodes that the files would remove, and that stay because another folder has them. */
+    List<String> handedOver() {
+        return handedOver;
     }
 
     /** Returns the side of the files, which is also the next base. */
@@ -110,7 +128,7 @@ final class Sides {
 
     /** Returns whether the next base differs from the given one. */
     boolean changesBase() {
-        return followsHead || !base.id().equals(files.id());
+        return followsHead || !handedOver.isEmpty() || !base.id().equals(files.id());
     }
 
     /** Returns the topmost nodes whose files are gone, and that stay. */
@@ -150,6 +168,9 @@ final class Sides {
             ofBase = start.withOwn(own(stored, model));
         } else if (at.was.isCovered()) {
             ofBase = start.withOwn(NO_FIELDS);
+            if (head != null && !head.ownEquals(ofFile)) {
+                addedByBoth.add(new NodePair(at.place, head, ofFile));
+            }
             followsHead = true;
         } else {
             ofBase = ofFile;
@@ -202,6 +223,10 @@ final class Sides {
                 .filter(pattern -> !options.allowsEmpty() && !usedPatterns.contains(pattern))
                 .toList();
         if (patterns.isEmpty() || (options.prunes() && empty.isEmpty())) {
+            if (isInOtherFolder.test(at.place)) {
+                handedOver.add(at.place.toString());
+                return Made.ABSENT;
+            }
             return new Made(ofBase, null);
         }
         removals.add(at.place.toString());

@@ -9,26 +9,28 @@ import io.revtree.FolderException;
 import io.revtree.apply.FolderProtos.Pattern;
 import io.revtree.apply.FolderProtos.Receipt;
 import io.revtree.apply.FolderProtos.Records;
+import io.revtree.apply.FolderRecords.Export;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderStatus;
 import io.revtree.folder.Folders;
 import io.revtree.history.CommitObject;
 import io.revtree.refs.HeadRef;
-import io.revtree.refs.SideRefs;
 import io.revtree.refs.StoreMeta;
 import io.revtree.refs.TagRef;
 import io.revtree.repository.Repository;
+import io.revtree.repository.Settings;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.TreeSchema;
 import io.revtree.store.StoreException;
 import io.revtree.thread.Retries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,14 +57,15 @@ public final class StoredFolders implements Folders {
 
     private FolderStatus status(String name) {
         FolderRecords records = new FolderRecords(repository, name);
-        List<FolderStatus.Base> bases = records.anchored(records.read()).stream()
+        Records read = records.read();
+        List<FolderStatus.Base> bases = records.anchored(read).stream()
                 .filter(each -> each.application().getIsSettled()
                         || repository.commits().isKept(each.anchor()))
                 .map(each -> new FolderStatus.Base(
                         each.application().getBranch(), each.anchor().commit()))
                 .toList();
-        CommitObject export = records.export();
-        return new FolderStatus(name, bases, export == null ? null : export.commit());
+        Export export = records.export(read);
+        return new FolderStatus(name, bases, export == null ? null : export.anchor().commit());
     }
 
     @Override
@@ -73,7 +76,7 @@ public final class StoredFolders implements Folders {
         }
         FolderRecords records = new FolderRecords(repository, name);
         Records read = records.read();
-        List<Pattern> patterns = new ArrayList<>(records.export() == null ? List.of() : read.getExportPatternsList());
+        List<Pattern> patterns = new ArrayList<>(records.export(read) == null ? List.of() : read.getExportPatternsList());
         read.getApplicationsList().forEach(each -> patterns.addAll(each.getPatternsList()));
         return Coverage.of(rootType(repository.find(commit.toString())), patterns)
                 .inPresentNames()
@@ -101,8 +104,8 @@ public final class StoredFolders implements Folders {
     public void forget(String name) {
         Folder.checkName(name);
         repository.checkOpen();
-        if (!new FolderRecords(repository, name).delete()) {
-            List<String> others = names().stream().limit(10).toList();
+        if (!new FolderRecords(repository, name).forget()) {
+            List<String> others = list().stream().map(FolderStatus::name).limit(10).toList();
             throw new FolderException(
                     FaultKind.NOT_FOUND,
                     null,
@@ -121,16 +124,28 @@ public final class StoredFolders implements Folders {
      */
     public void takenBack(String branch, CommitObject taken, CommitObject by) {
         ByteString id = FolderRecords.bytes(taken.id());
-        for (String name : names(HeadRef.PREFIX)) {
+        Rollback rollback = new Rollback(repository, taken, by);
+        for (String name : FolderRecords.names(repository, HeadRef.PREFIX)) {
             FolderRecords records = new FolderRecords(repository, name);
             records.settle();
-            for (Receipt receipt : records.read().getReceiptsList()) {
-                if (receipt.getCommit().equals(id)) {
-                    moveBase(records, branch, by, Base::hasTakeBacks);
-                    records.markTakenBack(taken.id());
+            Records read = records.read();
+            if (read.getReceiptsList().stream().map(Receipt::getCommit).anyMatch(id::equals)) {
+                Export export = records.export(read);
+                if (export != null && isBetween(taken, export.anchor(), by)) {
+                    records.moveExport(export, by, rollback.of(export.content()));
                 }
+                moveBase(records, branch, by, false, (base, anchor) -> base.hasTakeBacks());
+                records.markTakenBack(taken.id());
+            } else {
+                moveBase(records, branch, by, true, (base, anchor) -> rollback.undoesMergeOf(anchor));
             }
         }
+    }
+
+    private boolean isBetween(CommitObject first, CommitObject commit, CommitObject end) {
+        return commit.sequence() >= first.sequence()
+                && commit.sequence() < end.sequence()
+                && repository.commits().isFirstParentAncestor(commit, end);
     }
 
     /**
@@ -142,10 +157,7 @@ public final class StoredFolders implements Folders {
     }
 
     private void followSchema(FolderRecords records, String branch, CommitObject head) {
-        moveBase(records, branch, head, base -> {
-            CommitObject anchor = base.commit();
-            return anchor != null && !sealsAlike(anchor, head);
-        });
+        moveBase(records, branch, head, false, (base, anchor) -> !sealsAlike(anchor, head));
     }
 
     /**
@@ -154,17 +166,23 @@ public final class StoredFolders implements Folders {
      */
     public void beforePrune() {
         forEachLogging("may keep more commits than they need", records -> {
-            CommitObject export = records.export();
-            repository.branches().forEach((branch, head) -> {
-                followSchema(records, branch, head);
-                if (export != null
-                        && !sealsAlike(export, head)
-                        && repository.commits().descendsFrom(head, export)) {
-                    records.releaseExport(export.id());
-                }
-            });
+            Map<String, CommitObject> heads = repository.branches();
+            heads.forEach((branch, head) -> followSchema(records, branch, head));
+            Export export = records.export(records.read());
+            if (export != null) {
+                followSchema(records, export, heads);
+            }
             records.settle();
         });
+    }
+
+    /** Moves an export to the head of a branch that has sealed its secrets anew; to that of the main branch, if that has the export. */
+    private void followSchema(FolderRecords records, Export export, Map<String, CommitObject> heads) {
+        Stream.concat(Stream.ofNullable(heads.get(Settings.BRANCH)), heads.values().stream())
+                .filter(head -> repository.commits().descendsFrom(head, export.anchor()))
+                .findFirst()
+                .filter(head -> !sealsAlike(export.anchor(), head))
+                .ifPresent(head -> records.moveExport(export, head, Contents.at(repository, head).moved(export.content())));
     }
 
     private void forEachLogging(String consequence, Consumer<FolderRecords> action) {
@@ -190,14 +208,15 @@ public final class StoredFolders implements Folders {
         return was.secretFields().containsAll(now.secretFields()) && Objects.equals(was.sealingKey(), now.sealingKey());
     }
 
-    private void moveBase(FolderRecords records, String branch, CommitObject head, Predicate<Base> isOutdated) {
+    private void moveBase(FolderRecords records, String branch, CommitObject head, boolean isLost, BiPredicate<Base, CommitObject> isOutdated) {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
-            Base base = new Base(repository, records, branch, head, null);
-            if (!isOutdated.test(base)) {
+            Base base = new Base(repository, records, branch, head);
+            CommitObject anchor = base.anchor();
+            if (anchor == null || !isOutdated.test(base, anchor)) {
                 return;
             }
-            if (base.moveToHead()) {
+            if (base.moveToHead(isLost)) {
                 records.settle();
                 return;
             }
@@ -210,19 +229,8 @@ public final class StoredFolders implements Folders {
     }
 
     private SortedSet<String> names() {
-        SortedSet<String> names = names(HeadRef.PREFIX);
-        names.addAll(names(TagRef.PREFIX));
-        return names;
-    }
-
-    /** Returns the names of the folders that have refs of one kind. */
-    private SortedSet<String> names(String kind) {
-        repository.checkOpen();
-        String prefix = kind + SideRefs.FOLDER;
-        SortedSet<String> names = new TreeSet<>();
-        for (String ref : repository.store().listRefs(prefix).keySet()) {
-            names.add(ref.substring(prefix.length()).split("/", 2)[0]);
-        }
+        SortedSet<String> names = FolderRecords.names(repository, HeadRef.PREFIX);
+        names.addAll(FolderRecords.names(repository, TagRef.PREFIX));
         return names;
     }
 }

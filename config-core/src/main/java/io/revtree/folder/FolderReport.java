@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param emptyPatterns the patterns without any file, whose nodes are removed only with {@link ApplyOptions#allowsEmpty}; only
  *     those that have nodes among {@code removals}
  * @param alreadyApplied the commit by which this folder has made the expected change before; otherwise null
- * @param isEdited whether the files differ from the base, so that an export would overwrite edits
+ * @param isEdited whether the files differ from the base, so that an export would overwrite edits; also true if the base is uncertain
+ * @param handedOver the paths of the nodes that the files would remove, and that stay because another folder has applied them
  */
 public record FolderReport(
         Base base,
@@ -25,7 +26,8 @@ public record FolderReport(
         List<String> removals,
         List<String> emptyPatterns,
         @Nullable CommitId alreadyApplied,
-        boolean isEdited) {
+        boolean isEdited,
+        List<String> handedOver) {
 
     /** The origins of a base. */
     public enum Base {
@@ -33,7 +35,7 @@ public record FolderReport(
         APPLIED,
         /** The commit from which the folder was exported. */
         EXPORTED,
-        /** The folder was never applied, and its export is unknown or pruned. */
+        /** No base is known, as for files that were written by hand, or whose export was pruned. */
         NONE
     }
 
@@ -42,5 +44,21 @@ public record FolderReport(
         drift = List.copyOf(drift);
         removals = List.copyOf(removals);
         emptyPatterns = List.copyOf(emptyPatterns);
+        handedOver = List.copyOf(handedOver);
+    }
+
+    /**
+     * Creates a report in which no node is left to another folder.
+     *
+     * @param base the origin of the base
+     * @param baseCommit the commit of the base; null without one
+     * @param drift the differences that stay
+     * @param removals the nodes that stay although their files are gone
+     * @param emptyPatterns the patterns without any file
+     * @param alreadyApplied the commit that has made the expected change before; otherwise null
+     * @param isEdited whether the files differ from the base
+     */
+    public FolderReport(Base base, @Nullable CommitId baseCommit, List<ConfigChange> drift, List<String> removals, List<String> emptyPatterns, @Nullable CommitId alreadyApplied, boolean isEdited) {
+        this(base, baseCommit, drift, removals, emptyPatterns, alreadyApplied, isEdited, List.of());
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the folder
  * @param bases the applications that are the base of some branch, newest first
- * @param exported the commit of an export that has not been applied yet; null for none
+ * @param exported the commit that is kept for an export that has not been applied yet; null for none
  */
 public record FolderStatus(
         String name, List<Base> bases, @Nullable Commit exported) {

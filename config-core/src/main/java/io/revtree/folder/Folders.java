@@ -34,7 +34,8 @@ public interface Folders {
     boolean keepExport(String name, CommitId commit, List<String> patterns);
 
     /**
-     * Deletes the records of a folder, so that prunes may drop its commits. Its next base is the commit of its export.
+     * Deletes the records of a folder, so that prunes may drop its commits. If it has made commits since its export, it must be
+     * exported again.
      *
      * @param name the name of the folder
      * @throws io.revtree.FolderException if the folder has no records

@@ -20,28 +20,36 @@ public final class FileSecrets {
      * Returns the sealed tree of some files without white space around its sealed texts.
      *
      * @param head the tree into which the files are merged
-     * @throws SecretException if the files have plain secrets, or texts of a retired key that the head does not have
+     * @throws SecretException if the files have plain secrets
      */
     public static Tree admit(TreeSecrets secrets, Tree files, Tree head) {
         Tree trimmed = secrets.replaced(files, secrets.changes(null, files), EditSealer::trimmed);
-        List<SecretValue> values = values(secrets, trimmed);
+        UnquotedSecrets.refuseNew(secrets, head, trimmed);
         refuse(
-                having(SecretValue.State.PLAIN, values, secrets),
+                having(SecretValue.State.PLAIN, values(secrets, trimmed), secrets),
                 "the files have plain secrets",
                 "replace each by the text that revtree seal PATH FIELD prints");
-
-        List<SecretValue> retired = having(SecretValue.State.RETIRED, values, secrets);
-        if (!retired.isEmpty()) {
-            Set<ByteString> stored =
-                    values(secrets, head).stream().map(SecretValue::withContext).collect(Collectors.toSet());
-            refuse(
-                    retired.stream()
-                            .filter(value -> !stored.contains(value.withContext()))
-                            .toList(),
-                    "the files have secrets that are not sealed with the key of the branch",
-                    "export the folder again with --force, or seal the values anew with revtree seal");
-        }
         return trimmed;
+    }
+
+    /**
+     * Refuses the texts of retired keys that are edits of the files.
+     *
+     * @param known the head and the bases of the files
+     */
+    public static void refuseRetired(TreeSecrets secrets, Tree files, List<Tree> known) {
+        List<SecretValue> retired = having(SecretValue.State.RETIRED, values(secrets, files), secrets);
+        if (!retired.isEmpty()) {
+            Set<ByteString> stored = known.stream()
+                    .flatMap(tree -> values(secrets, tree).stream())
+                    .map(SecretValue::withContext)
+                    .collect(Collectors.toSet());
+            refuse(
+                    retired.stream().filter(value -> !stored.contains(value.withContext())).toList(),
+                    "the files have secrets that are not sealed with the key of the branch",
+                    "seal the values anew with revtree seal, or export the folder again with --force, which overwrites all"
+                            + " edits that were not applied");
+        }
     }
 
     private static List<SecretValue> values(TreeSecrets secrets, Tree tree) {

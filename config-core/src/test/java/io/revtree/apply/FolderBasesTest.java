@@ -161,6 +161,7 @@ class FolderBasesTest extends Applying {
         hotfix(B, 99);
 
         assertThat(planned(change, 0).report().alreadyApplied()).isEqualTo(made);
+        assertThat(planned(change, 0).report().drift()).map(each -> each.path()).containsExactly(B);
         assertThatThrownBy(() -> planned(change, 1)).isInstanceOf(UnexpectedChangeException.class);
 
         other.confirmations().rollback(made.toString());
@@ -201,6 +202,7 @@ class FolderBasesTest extends Applying {
         }
         if (between.equals("export")) {
             export(LISTENERS);
+            root.folders().keepExport("config", requireNonNull(exported), patterns);
         } else if (!between.equals("nothing")) {
             edit(B, 2);
             apply();

@@ -30,8 +30,6 @@ class RandomFoldersTest extends Applying {
 
     /** The two values of a listener; 0 stands for an unset one. */
     private record Values(int port, int label) {
-        static final Values EMPTY = new Values(0, 0);
-
         Listener listener(String name) {
             Listener.Builder node = Applying.listener(name, port).toBuilder();
             return (label == 0 ? node : node.putLabels("l", "" + label)).build();
@@ -129,8 +127,7 @@ class RandomFoldersTest extends Applying {
             }
         }
 
-        // A rollback returns to the state before; the model knows its base only where nothing had drifted.
-        boolean isTakenBack = tree.equals(base) && random.nextInt(3) == 0;
+        boolean isTakenBack = random.nextInt(3) == 0;
         CommitOptions waiting = CommitOptions.standard().confirmWithin(Duration.ofMinutes(10));
         PreparedApply apply = prepare(isTakenBack ? root.with(waiting) : root, options, side);
         if (hasConflict && side == MergeChoice.LEAVE) {
@@ -153,7 +150,8 @@ class RandomFoldersTest extends Applying {
         if (ours == null || file == null) {
             return mergedValue(was, ours, file);
         }
-        Values from = was == null ? Values.EMPTY : was;
+        // In a node that both added, a value that the tree has set must be that of the file.
+        Values from = was != null ? was : new Values(-ours.port, -ours.label);
         return new Values(
                 mergedValue(from.port, ours.port, file.port), mergedValue(from.label, ours.label, file.label));
     }
