@@ -231,4 +231,33 @@ class ExportFolderTest {
         revtree.run("export", "--split", "/").fails(2, "--dir");
         assertThat(config).doesNotExist();
     }
+
+    @Test
+    void aDeletedFileOnlyComesBackByForce() throws IOException {
+        export("--split", "/devices/*").succeeds();
+        Files.delete(config.resolve(OLT));
+        export().fails(1, "the deleted files of /devices/olt-1", "--prune", "--force");
+        export("--force").prints("1 file written, 0 removed, 1 unchanged");
+    }
+
+    @Test
+    void aRewrittenFileKeepsItsHead() throws IOException {
+        String head = "# first\n\n--- # second\n  # owner: team x\n$schema: \"a.json\"\n";
+        revtree.file("config/" + OLT, head + "vlan: 1\n");
+        revtree.file("config/devices/onu%2F2.json", "{\"vlan\": 1, \"$schema\": \"b.json\"}");
+        export("--split", "/devices/*", "--force").succeeds();
+        assertThat(files().get(OLT)).startsWith(head + "id: olt-1\n");
+        assertThat(files().get("devices/onu%2F2.json")).startsWith("{\n  \"$schema\": \"b.json\",\n  \"id\"");
+        export().prints("0 files written, 0 removed, 2 unchanged");
+    }
+
+    @Test
+    void theFilesOfAPatternThatTheSchemaHasLostAreReplacedByForce() throws IOException {
+        revtree.file("config/revtree.yaml", "name: config\npatterns: [/, '/boxes/*']\n");
+        revtree.file("config/root.yaml", "{}");
+        revtree.file("config/boxes/olt-1.yaml", "{}");
+        assertThat(export("--split", "/devices/*").err()).contains("--force");
+        export("--split", "/devices/*", "--force").prints("2 files written, 2 removed, 0 unchanged");
+        assertThat(files()).containsOnlyKeys("revtree.yaml", OLT, ONU);
+    }
 }

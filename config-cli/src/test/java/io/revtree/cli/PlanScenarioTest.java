@@ -341,4 +341,24 @@ class PlanScenarioTest {
         assertThat(plan.err()).contains("revtree: compared 3 of 3 files\n");
         assertThat(plan.out()).isEqualTo("Plan for config on main: no changes.\n");
     }
+
+    @Test
+    void aDocumentInPlaceOfTheFileOfANodeIsRefused() throws IOException {
+        begin("store");
+        revtree.file("config/devices/notes.txt", "hello");
+        revtree.file("config/devices/a.md", "hello");
+        Files.move(folder.resolve("config/devices/b.yaml"), folder.resolve("config/devices/b.txt"));
+
+        assertThat(run("apply config --prune").err()).contains("b.txt: the file of a node ends in", "has 1 error");
+    }
+
+    @Test
+    void aPartOfAFolderLeadsToTheWhole() throws IOException {
+        begin("store");
+        for (String part : List.of("config/devices", "config/devices/a.yaml")) {
+            for (String command : List.of("plan", "apply")) {
+                run(new String[] {command, folder.resolve(part).toString()}).fails(1, "name config, which has revtree.yaml");
+            }
+        }
+    }
 }

@@ -15,7 +15,6 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.service.FolderOutcome;
-import io.revtree.service.Outcome;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.RequestException;
@@ -135,7 +134,8 @@ public final class FolderExport {
         }
         boolean isSameFolder = old != null && old.name().equals(name) && hasPatterns(layout);
         int unchanged = wanted.size() - due.size();
-        if (!options.isForced && (!gone.isEmpty() || unchanged < kept.size())) {
+        boolean mayRestoreFiles = wanted.size() > kept.size() && old != null && (old.commit() != null || !present.isEmpty());
+        if (!options.isForced && (!gone.isEmpty() || unchanged < kept.size() || mayRestoreFiles)) {
             String remedy = "; correct the files, or add " + FORCE;
             // A plan reads the files by their own patterns, and by the newest schema.
             if (old == null
@@ -214,7 +214,8 @@ public final class FolderExport {
         Layout before = oldLayout();
         List<String> names = new ArrayList<>();
         for (String name : folder.texts().keySet()) {
-            (before != null && !layout.covers(name) && before.covers(name) ? uncovered : names).add(name);
+            boolean wasCovered = before != null ? before.covers(name) : old != null && old.matches(name);
+            (wasCovered && !layout.covers(name) ? uncovered : names).add(name);
         }
         FolderFaults faults = folder.faults();
         Map<String, NodeFile> files = layout.filesOf(names, folder, faults);
@@ -222,11 +223,11 @@ public final class FolderExport {
         return files;
     }
 
-    /** Refuses files whose plan has changes or conflicts. Any other difference from the tree is drift, which an export is meant to take. */
+    /** Refuses files whose plan has changes, conflicts or removals. Any other difference from the tree is drift, which an export is meant to take. */
     private void refuseEdits(FolderFiles files) {
-        Outcome plan;
+        FolderOutcome plan;
         try {
-            plan = plan(files).outcome();
+            plan = plan(files);
         } catch (ConfigException e) {
             throw new CommandFault(
                     folder.folder() + " has files that differ from the tree, perhaps by edits; add " + FORCE
@@ -234,16 +235,20 @@ public final class FolderExport {
                     e);
         }
         List<String> edited = Stream.concat(
-                        plan.changes().shown().stream().map(change -> change.path()),
-                        plan.conflicts().stream().map(conflict -> conflict.path()))
+                        plan.outcome().changes().shown().stream().map(change -> change.path()),
+                        plan.outcome().conflicts().stream().map(conflict -> conflict.path()))
                 .map(path -> Objects.requireNonNullElse(files.fileOf(path), path))
                 .distinct()
                 .toList();
-        if (!edited.isEmpty()) {
-            throw new CommandFault(folder.folder() + " has edits that were not applied, in "
-                    + edited.stream().limit(EDITS_NAMED_MAX).map(Text::plain).collect(Collectors.joining(", "))
-                    + (edited.size() > EDITS_NAMED_MAX ? " and more" : "") + "; apply the files first, or add "
-                    + FORCE);
+        refuseEdits("in ", edited, "apply the files first");
+        refuseEdits("the deleted files of ", plan.report().removals(), "apply the files with --prune first");
+    }
+
+    private void refuseEdits(String kind, List<String> places, String remedy) {
+        if (!places.isEmpty()) {
+            throw new CommandFault(folder.folder() + " has edits that were not applied, " + kind
+                    + places.stream().limit(EDITS_NAMED_MAX).map(Text::plain).collect(Collectors.joining(", "))
+                    + (places.size() > EDITS_NAMED_MAX ? " and more" : "") + "; " + remedy + ", or add " + FORCE);
         }
     }
 
@@ -293,19 +298,9 @@ public final class FolderExport {
         return 2 * json > names.size() ? Format.JSON : Format.YAML;
     }
 
-    /** Returns the new text of a file with the opening comments and the line ends of its old one. */
     private String inStyleOf(String name, String text) {
         String before = folder.texts().get(name);
-        if (before == null) {
-            return text;
-        }
-        String comments = Format.ofFile(name) == Format.JSON
-                ? ""
-                : before.lines()
-                        .takeWhile(line -> line.startsWith("#"))
-                        .map(line -> line + "\n")
-                        .collect(Collectors.joining());
-        return (comments + text).replace("\n", before.contains("\r\n") ? "\r\n" : "\n");
+        return before == null ? text : FileHeads.kept(Format.ofFile(name), before, text);
     }
 
     private static List<String> longKeys(Map<ConfigPath, String> names) {

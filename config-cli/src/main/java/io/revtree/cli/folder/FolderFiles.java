@@ -11,6 +11,7 @@ import io.revtree.cli.folder.Layout.NodeFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.folder.Folder;
+import io.revtree.service.TreeState;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ public final class FolderFiles {
 
     private final FolderTexts folder;
     private final Manifest manifest;
+    private final Layout layout;
     private final NodeParser parser;
     private final Map<String, NodeFile> files;
     private final Map<String, Message> nodes = new LinkedHashMap<>();
@@ -43,6 +45,7 @@ public final class FolderFiles {
             Terminal terminal) {
         this.folder = folder;
         this.manifest = manifest;
+        this.layout = layout;
         this.parser = new NodeParser(layout, folder);
         this.files = files;
         List<NodeFile> all = List.copyOf(files.values());
@@ -58,6 +61,20 @@ public final class FolderFiles {
                 nodes.put(all.get(i).path().toString(), node);
             }
         }
+    }
+
+    /** Reads a folder for a merge into a state. It also refuses a file such as {@code b.txt} in place of the file of an existing node. */
+    public static FolderFiles read(Path folder, TreeState head, Terminal terminal) {
+        FolderFiles read = read(folder, head.schema(), terminal);
+        FolderFaults faults = new FolderFaults();
+        for (String name : read.folder.otherFiles(true)) {
+            String path = read.layout.nodeOf(name.replaceFirst("\\.\\w+$", ".yaml"));
+            if (path != null && !read.files.containsKey(path) && head.exists(path)) {
+                faults.add(read.folder.shown(name), Layout.WRONG_ENDING);
+            }
+        }
+        faults.refuse(read.folder.folder(), terminal, "");
+        return read;
     }
 
     /** Reads a folder from the disk, as {@link #of} reads its texts. */

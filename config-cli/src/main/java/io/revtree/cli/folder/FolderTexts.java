@@ -35,6 +35,9 @@ public final class FolderTexts {
     private final SortedMap<String, String> texts = new TreeMap<>();
     private final FolderFaults faults = new FolderFaults();
 
+    /** The files with other endings than those of nodes. */
+    private final List<String> otherFiles = new ArrayList<>();
+
     /** All entries on the disk. A name that the JVM's locale cannot spell only leads to its file through this map. */
     private final Map<String, Path> entries = new HashMap<>();
 
@@ -52,11 +55,23 @@ public final class FolderTexts {
     /** Reads a folder, which must have a manifest. Progress goes to the terminal. */
     public static FolderTexts read(Path folder, Terminal terminal) {
         if (!Files.exists(folder.resolve(Manifest.FILE), LinkOption.NOFOLLOW_LINKS)) {
+            refusePart(folder);
             throw new CommandFault(
                     (Files.isDirectory(folder) ? folder + " has no " + Manifest.FILE : folder + " is not a folder")
-                            + "; revtree export --dir " + folder + " --split PATTERN writes one");
+                            + "; revtree export --dir " + (Files.isRegularFile(folder) ? "DIR" : folder) + " --split PATTERN writes one");
         }
         return readAny(folder, terminal);
+    }
+
+    /** Refuses a file or a directory within a folder, and names that folder. */
+    public static void refusePart(Path part) {
+        for (Path above = part.toAbsolutePath().normalize().getParent(); above != null; above = above.getParent()) {
+            if (Files.exists(above.resolve(Manifest.FILE))) {
+                String whole = (part.isAbsolute() ? above : Path.of("").toAbsolutePath().relativize(above)).toString();
+                throw new CommandFault(part + " is only a part of a folder; name " + (whole.isEmpty() ? "." : whole)
+                        + ", which has " + Manifest.FILE);
+            }
+        }
     }
 
     /** Reads a directory, which need not be a folder of Revtree yet, or exist. */
@@ -75,8 +90,6 @@ public final class FolderTexts {
         } catch (IOException | DirectoryIteratorException e) {
             faults.add(shown(prefix), "the directory cannot be read: " + e.getMessage());
         }
-        List<String> strangers = new ArrayList<>();
-        boolean hasNodes = false;
         for (Path entry : listed) {
             String own = nameOf(entry);
             String name = prefix + own;
@@ -91,24 +104,25 @@ public final class FolderTexts {
                 if (kind.isDirectory() && !kind.isOther()) {
                     readDirectory(entry, name + "/", counter);
                 } else if (isNode && kind.isRegularFile()) {
-                    hasNodes = true;
                     readFile(entry, name);
                     counter.count();
                 } else if (isNode || Files.isDirectory(entry) || (kind.isSymbolicLink() && !Files.exists(entry))) {
                     // A link in a pull request could lead a pipeline to any file of its machine.
                     faults.add(shown(name), "links and special files are not followed; put the content itself here");
-                } else if (!IGNORED.matcher(own).matches()) {
-                    strangers.add(name);
+                } else {
+                    otherFiles.add(name);
                 }
             } catch (IOException e) {
                 faults.add(shown(name), "it cannot be read: " + Text.reason(e));
             }
         }
-        if (hasNodes && !prefix.isEmpty()) {
-            // A mistyped ending would look like a node whose file is gone.
-            strangers.forEach(name ->
-                    faults.add(shown(name), "the file of a node ends in .yaml, .yml or .json; rename it, or move it"));
-        }
+    }
+
+    /** Returns the files with other endings than those of nodes: either documentation and litter, or the rest. */
+    List<String> otherFiles(boolean isIgnored) {
+        return otherFiles.stream()
+                .filter(name -> IGNORED.matcher(name.substring(name.lastIndexOf('/') + 1)).matches() == isIgnored)
+                .toList();
     }
 
     private void readFile(Path file, String name) throws IOException {

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The mapping from the files of a folder to their nodes. Immutable. */
@@ -28,6 +30,10 @@ final class Layout {
      * @param name the file's path in the folder, with slashes
      */
     record NodeFile(String name, ConfigPath path, Level level) {}
+
+    static final String WRONG_ENDING = "the file of a node ends in .yaml, .yml or .json; rename it, or move it";
+
+    private static final Pattern NUMBER_PADDING = Pattern.compile("(?<=^|,)\\+?(-?)0*(?=\\d+(?:,|$))");
 
     final Schema schema;
     final FilePatterns patterns;
@@ -69,32 +75,63 @@ final class Layout {
                 faults.add(folder.shown(name), String.valueOf(e.getMessage()));
             }
         }
+        // A mistyped ending would look like a node whose file is gone.
+        folder.otherFiles(false).stream()
+                .filter(this::standsAmongNodes)
+                .forEach(name -> faults.add(folder.shown(name), WRONG_ENDING));
         return files;
     }
 
-    /** Returns whether a file is that of a node. */
-    boolean covers(String name) {
+    /** Returns whether a file stands in a subdirectory for the files of nodes, or at the top with the name of a node. */
+    private boolean standsAmongNodes(String name) {
+        int slash = name.lastIndexOf('/');
+        if (slash < 0) {
+            return covers(name.split("[.,]", 2)[0] + ".yaml");
+        }
         try {
-            NodeFile unused = file(name);
-            return !name.equals(Manifest.FILE);
+            Level level = levelOf(name.substring(0, slash), new ArrayList<>(), "");
+            return level != null
+                    && Stream.concat(Stream.ofNullable(level.others), level.named.values().stream()).anyMatch(below -> below.isFile);
         } catch (CommandFault e) {
             return false;
         }
     }
 
-    /** Returns the node of a file, or throws a {@link CommandFault} that says why it has none. */
-    private NodeFile file(String name) {
-        String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");
+    /** Returns whether a file is that of a node. */
+    boolean covers(String name) {
+        return nodeOf(name) != null;
+    }
+
+    /** Returns the path of the node of a file; null if it has none. */
+    @Nullable
+    String nodeOf(String name) {
+        try {
+            return name.equals(Manifest.FILE) ? null : file(name).path().toString();
+        } catch (CommandFault e) {
+            return null;
+        }
+    }
+
+    /** Returns the level of a directory or of a file without its ending, and adds its segments; null if no pattern leads there. */
+    private @Nullable Level levelOf(String stem, List<String> segments, String ending) {
         Level level = root;
-        List<String> segments = new ArrayList<>();
-        for (String part : stem.equals(FileNames.ROOT) ? new String[0] : stem.split("/", -1)) {
-            String segment = segment(level, part);
+        String[] parts = stem.split("/", -1);
+        for (int i = 0; i < parts.length; i++) {
+            String segment = segment(level, parts[i], i == parts.length - 1 ? ending : "");
             segments.add(segment);
             level = level.below(segment);
             if (level == null) {
                 break;
             }
         }
+        return level;
+    }
+
+    /** Returns the node of a file, or throws a {@link CommandFault} that says why it has none. */
+    private NodeFile file(String name) {
+        String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");
+        List<String> segments = new ArrayList<>();
+        Level level = stem.equals(FileNames.ROOT) ? root : levelOf(stem, segments, name.substring(stem.length()));
         if (level == null || !level.isFile) {
             throw new CommandFault("the file matches no pattern of " + Manifest.FILE + " ("
                     + String.join(", ", patterns.patterns()) + "); move it, or add a pattern");
@@ -102,7 +139,7 @@ final class Layout {
         return new NodeFile(name, ConfigPath.parse("/" + String.join("/", segments)), level);
     }
 
-    private String segment(Level above, String name) {
+    private String segment(Level above, String name, String ending) {
         boolean isShortened = FileNames.isShortened(name);
         String segment = isShortened ? longKeys.get(name) : FileNames.segmentOf(name);
         if (segment == null) {
@@ -118,8 +155,10 @@ final class Layout {
         KeyShape shape = Objects.requireNonNull(above.field).key();
         Key key = parsed(shape, segment);
         if (key == null) {
+            Key meant = parsed(shape, NUMBER_PADDING.matcher(segment).replaceAll("$1"));
+            String remedy = meant == null ? "a key is " + shape.expected() : "rename it to " + FileNames.of(shape.format(meant)).get(0) + ending;
             throw new CommandFault(
-                    "the name '" + name + "' is not a key of " + above.field.name() + "; a key is " + shape.expected());
+                    "the name '" + name + "' is not a key of " + above.field.name() + "; " + remedy);
         }
         return shape.format(key);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +115,20 @@ public record Manifest(
         return value instanceof JsonArray list && list.asList().stream().allMatch(JsonElement::isJsonPrimitive)
                 ? list.asList().stream().map(JsonElement::getAsString).toList()
                 : null;
+    }
+
+    /** Returns whether the name of a file matches a pattern by its spelling alone, for patterns that the schema no longer has. */
+    boolean matches(String file) {
+        String stem = Objects.requireNonNullElse(FileNames.withoutEnding(file), "");
+        String[] parts = (stem.equals(FileNames.ROOT) ? "/" : "/" + stem).split("/", -1);
+        return !file.equals(FILE)
+                && patterns.stream()
+                        .map(pattern -> pattern.split("/", -1))
+                        .filter(segments -> segments.length == parts.length)
+                        .anyMatch(segments -> IntStream.range(0, parts.length)
+                                .allMatch(i -> segments[i].equals("*")
+                                        || segments[i].equals(FileNames.segmentOf(parts[i]))
+                                        || FileNames.of(segments[i]).contains(parts[i])));
     }
 
     /** Returns the text of the file. */

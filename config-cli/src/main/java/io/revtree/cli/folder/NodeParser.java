@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeParser {
 
     /** The member by which a JSON file names its schema for an editor. */
-    private static final String EDITOR_SCHEMA = "$schema";
+    static final String EDITOR_SCHEMA = "$schema";
 
     private final Schema schema;
     private final FilePatterns patterns;

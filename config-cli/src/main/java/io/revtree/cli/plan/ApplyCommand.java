@@ -65,7 +65,7 @@ public final class ApplyCommand extends CommitCommand {
     private void applyFolder(Output out) {
         WriteOptions options = options(null, Choices.of(merge.take(), null), false);
         try (TreeConnection tree = open()) {
-            FolderFiles read = FolderFiles.read(source, tree.head().schema(), terminal());
+            FolderFiles read = FolderFiles.read(source, tree.head(), terminal());
             files = read;
             Application application = new Application(read.folder(), merge.how());
             commit(tree, out, () -> explained(application.run(tree, options, terminal())));
@@ -131,6 +131,11 @@ public final class ApplyCommand extends CommitCommand {
         }
         if (!report.drift().isEmpty()) {
             note("drift stays in " + Text.count(report.drift().size(), "node", "nodes") + "; revtree plan lists it");
+        }
+        if (!report.handedOver().isEmpty()) {
+            note("another folder has applied " + Text.plain(report.handedOver().get(0))
+                    + (report.handedOver().size() > 1 ? " and more nodes without files" : "")
+                    + ", so only that folder or --exact can remove it; revtree folders lists the folders");
         }
         if (!report.removals().isEmpty()) {
             note(Text.count(report.removals().size(), "node without a file stays", "nodes without files stay")

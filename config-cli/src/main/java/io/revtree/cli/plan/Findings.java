@@ -59,6 +59,7 @@ final class Findings {
                 sections,
                 "Patterns without any file" + (prunes ? "" : ", whose removals need --allow-empty too"),
                 report.emptyPatterns().stream().map(pattern -> "- " + pattern));
+        add(sections, "Nodes that stay, since another folder has applied them", report.handedOver().stream().map(path -> "  " + path));
         add(sections, "Conflicts (ours is the tree, theirs the files)", conflicts.stream());
         int listed = outcome.violations().size();
         add(
@@ -112,6 +113,9 @@ final class Findings {
         }
         if (!report.removals().isEmpty()) {
             parts.add(Text.count(report.removals().size(), "removal", "removals") + " not made");
+        }
+        if (!report.handedOver().isEmpty()) {
+            parts.add(Text.count(report.handedOver().size(), "node", "nodes") + " left to another folder");
         }
         return String.join("; ", parts) + ".";
     }

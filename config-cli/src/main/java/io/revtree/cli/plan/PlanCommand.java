@@ -86,7 +86,7 @@ public final class PlanCommand extends ServiceCommand {
         List<String> take = merge.take();
         WriteOptions dryRun = new WriteOptions(null, true, null, Choices.of(take, null), Integer.MAX_VALUE, null);
         try (TreeConnection tree = openToRead()) {
-            FolderFiles files = FolderFiles.read(directory, tree.head().schema(), terminal());
+            FolderFiles files = FolderFiles.read(directory, tree.head(), terminal());
             Folder folder = files.folder();
             FolderOutcome planned = new Application(folder, merge.how()).plan(tree, dryRun, terminal());
             Outcome outcome = planned.outcome();

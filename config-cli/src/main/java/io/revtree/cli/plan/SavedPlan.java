@@ -6,6 +6,7 @@ import com.google.gson.stream.JsonWriter;
 import io.revtree.ChangeId;
 import io.revtree.ConfigException;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.folder.FolderTexts;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Text;
 import io.revtree.folder.ApplyOptions;
@@ -88,6 +89,7 @@ final class SavedPlan {
     private static String text(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             if (!new String(in.readNBytes(MARK.length()), UTF_8).equals(MARK)) {
+                FolderTexts.refusePart(file);
                 throw new CommandFault(file + " is neither a folder nor a saved plan; give the folder that has"
                         + " revtree.yaml, or a file from revtree plan --out");
             }

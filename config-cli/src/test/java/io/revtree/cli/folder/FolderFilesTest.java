@@ -224,4 +224,18 @@ class FolderFilesTest {
         read();
         assertThat(printed()).contains("revtree: 2 files read", "revtree: 1 file of 1 checked");
     }
+
+    @Test
+    void aMistypedNameIsRefusedWhereverAPatternExpectsFiles() throws IOException {
+        patterns("/health, /devices/*/ports/*");
+        write("devices/a/ports/1.yam", "{}");
+        write("devices/b/ports/01.yml", "{}");
+        write("devices/c/ports/1", "{}");
+        write("health.ymal", "{}");
+        assertErrors(
+                "devices/a/ports/1.yam: the file of a node ends in",
+                "devices/b/ports/01.yml: the name '01' is not a key of ports; rename it to 1.yml",
+                "devices/c/ports/1: the file of a node ends in",
+                "health.ymal: the file of a node ends in");
+    }
 }
