@@ -357,7 +357,8 @@ class PlanScenarioTest {
         begin("store");
         for (String part : List.of("config/devices", "config/devices/a.yaml")) {
             for (String command : List.of("plan", "apply")) {
-                run(new String[] {command, folder.resolve(part).toString()}).fails(1, "name config, which has revtree.yaml");
+                run(new String[] {command, folder.resolve(part).toString()})
+                        .fails(1, "name config, which has revtree.yaml");
             }
         }
     }

@@ -103,7 +103,11 @@ final class Base {
     /** Returns the anchor of {@link #application}; null if there is none. */
     @Nullable
     CommitObject anchor() {
-        return applied == null ? null : takeBacks.isEmpty() ? applied.anchor() : takeBacks.get(takeBacks.size() - 1).by();
+        return applied == null
+                ? null
+                : takeBacks.isEmpty()
+                        ? applied.anchor()
+                        : takeBacks.get(takeBacks.size() - 1).by();
     }
 
     /** Returns the record of the base, if it is the whole base; otherwise null. */
@@ -121,7 +125,8 @@ final class Base {
     boolean isOlderThan(Export export) {
         Application recorded = recorded();
         return (recorded != null && recorded.getSupersededBy().equals(export.id()))
-                || (!export.isMoved() && repository.commits().descendsFrom(export.anchor(), Objects.requireNonNull(anchor())));
+                || (!export.isMoved()
+                        && repository.commits().descendsFrom(export.anchor(), Objects.requireNonNull(anchor())));
     }
 
     /** Returns whether the head has a commit of the folder that one of its ancestors lacks. */
@@ -203,7 +208,8 @@ final class Base {
                 .toList();
         return Application.newBuilder()
                 .setExported(exported)
-                .addAllEarlierExports(earlier.subList(Math.max(0, earlier.size() - EARLIER_EXPORTS_MAX), earlier.size()))
+                .addAllEarlierExports(
+                        earlier.subList(Math.max(0, earlier.size() - EARLIER_EXPORTS_MAX), earlier.size()))
                 .addAllUndos(last.getUndosList());
     }
 
@@ -233,7 +239,7 @@ final class Base {
     }
 
     /** Records this base anew, at the head. Returns false as {@link #replace} does. */
-    boolean moveToHead(boolean isLost) {
+    boolean moveToHead() {
         Application last = Objects.requireNonNull(application());
         Export export = keptExport();
         return replace(
@@ -242,7 +248,6 @@ final class Base {
                         .clearIsSettled()
                         .clearReceipt()
                         .clearExcludedBranches()
-                        .setIsLost(isLost || last.getIsLost())
-                        .setSupersededBy(!isLost && export != null && isOlderThan(export) ? export.id() : ByteString.EMPTY));
+                        .setSupersededBy(export != null && isOlderThan(export) ? export.id() : ByteString.EMPTY));
     }
 }

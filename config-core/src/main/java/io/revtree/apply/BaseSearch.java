@@ -32,10 +32,12 @@ final class BaseSearch {
             "the folder was never applied to this branch, and the tree keeps no commit from which it was exported";
     private static final String UNCOVERED =
             "the patterns of the folder did not cover them before, or another folder has the same name and needs its own";
-    private static final String PRUNED = "the commit from which the folder was exported was pruned, or is not of this tree";
+    private static final String PRUNED =
+            "the commit from which the folder was exported was pruned, or is not of this tree";
     private static final String OVERTAKEN = "files of another export were applied, or an apply was taken back, since"
             + " these were exported (update the checkout; to go back to older files, remove commit from revtree.yaml)";
-    private static final String RENAMED = "files of the same export were applied under another name (restore it in revtree.yaml)";
+    private static final String RENAMED =
+            "files of the same export were applied under another name (restore it in revtree.yaml)";
     private static final String FORGOTTEN = "the last apply of the folder was forgotten";
     private static final String TAKEN_BACK = "an apply was taken back, and the base before it is not known";
 
@@ -99,7 +101,8 @@ final class BaseSearch {
         if (commit == null && cuts.isEmpty()) {
             return byApplication(applied); // an export of another tree counts as an edit of the files
         }
-        CommitObject shared = commit == null || commit.isSide() || !commits.isKept(commit) ? null : shared(commit, cuts);
+        CommitObject shared =
+                commit == null || commit.isSide() || !commits.isKept(commit) ? null : shared(commit, cuts);
         if (shared == null) {
             return lost(applied != null && applied.getEarlierExportsList().contains(id) ? OVERTAKEN : PRUNED);
         }

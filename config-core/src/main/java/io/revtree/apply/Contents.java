@@ -82,7 +82,8 @@ final class Contents {
     }
 
     private Tree anchorOf(Content content) {
-        CommitObject anchor = repository.commits().find(BlobId.of(content.getAnchor().toByteArray()));
+        CommitObject anchor =
+                repository.commits().find(BlobId.of(content.getAnchor().toByteArray()));
         if (anchor == null) {
             throw new PrunedRevisionException("the base of the folder was pruned just now; try again");
         }
@@ -95,7 +96,9 @@ final class Contents {
         return new Snapshot(
                 carried,
                 Coverage.of(tree.context().rootType(), content.getPatternsList()),
-                new FormerTexts(secrets, content.getFormerTexts()).link(stored, carried).encoded());
+                new FormerTexts(secrets, content.getFormerTexts())
+                        .link(stored, carried)
+                        .encoded());
     }
 
     /** Returns a content with the commit as its anchor, and with secrets sealed by its schema. */
@@ -103,7 +106,10 @@ final class Contents {
         FormerTexts former = new FormerTexts(secrets, files.formerTexts);
         CopySealer sealer = secrets == null
                 ? null
-                : new CopySealer(secrets, tree.context().rootType(), repository.settings().keyring());
+                : new CopySealer(
+                        secrets,
+                        tree.context().rootType(),
+                        repository.settings().keyring());
         return of(commit, files.coverage.encoded()).toBuilder()
                 .addAllDifferences(Differences.between(tree, files.tree, files.coverage, sealer, former))
                 .setFormerTexts(former.encoded())
@@ -128,7 +134,10 @@ final class Contents {
     /** Returns a snapshot with the changes between two trees, at the places where it agrees with the first. */
     Snapshot patched(Snapshot files, Tree from, Tree to) {
         Tree patched = merger.of(
-                        List.of(sealedLike(files, from)), files.tree, sealedLike(files, to), conflict -> MergeChoice.OURS)
+                        List.of(sealedLike(files, from)),
+                        files.tree,
+                        sealedLike(files, to),
+                        conflict -> MergeChoice.OURS)
                 .tree()
                 .seal();
         return new Snapshot(patched, files.coverage, files.formerTexts);

@@ -34,11 +34,13 @@ public final class Coverage {
     record Route(String pattern, List<Step> steps) {
 
         boolean overlaps(Route other) {
-            return IntStream.range(0, Math.min(steps.size(), other.steps.size())).allMatch(i -> {
-                Step one = steps.get(i);
-                Step two = other.steps.get(i);
-                return one.field.number() == two.field.number() && (one.key == null || two.key == null || one.key.equals(two.key));
-            });
+            return IntStream.range(0, Math.min(steps.size(), other.steps.size()))
+                    .allMatch(i -> {
+                        Step one = steps.get(i);
+                        Step two = other.steps.get(i);
+                        return one.field.number() == two.field.number()
+                                && (one.key == null || two.key == null || one.key.equals(two.key));
+                    });
         }
     }
 

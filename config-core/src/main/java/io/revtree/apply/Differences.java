@@ -6,6 +6,7 @@ import io.revtree.apply.Coverage.Position;
 import io.revtree.apply.Coverage.Step;
 import io.revtree.apply.FolderProtos.Difference;
 import io.revtree.collection.EditOwner;
+import io.revtree.memory.WorkMemory;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** The stored form of a base: the covered nodes in which the files differ from the tree of a commit. Without drift there are none. */
 final class Differences {
 
+    private static final int ENTRY_BYTES = 300;
+
+    private final WorkMemory.Tally memory = new WorkMemory.Tally();
     private final List<Difference> found = new ArrayList<>();
     private final List<Step> way = new ArrayList<>();
     private final @Nullable CopySealer sealer;
@@ -42,7 +46,8 @@ final class Differences {
      * @param sealer seals the values that have become secrets since the files had them; null for a tree without secrets
      * @param former receives the texts that the sealer replaces
      */
-    static List<Difference> between(Tree anchor, Tree files, Coverage coverage, @Nullable CopySealer sealer, FormerTexts former) {
+    static List<Difference> between(
+            Tree anchor, Tree files, Coverage coverage, @Nullable CopySealer sealer, FormerTexts former) {
         Differences differences = new Differences(files.context().rootType(), sealer, former);
         differences.compare(coverage.start(), anchor.root(), files.root());
         return differences.found;
@@ -52,6 +57,7 @@ final class Differences {
         if (Nodes.isSame(anchor, file) || !position.isCoveredOrAbove()) {
             return;
         }
+        memory.add(ENTRY_BYTES + Node.messageBytes(file));
         if (file == null) {
             found.add(here().setIsAbsent(true).build());
             return;

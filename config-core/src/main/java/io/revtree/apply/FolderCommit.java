@@ -181,7 +181,8 @@ public final class FolderCommit implements PreparedApply {
                     report = mergeInto(start).report(List.of(), commit);
                 } catch (SecretException | NodeNotFoundException e) {
                     // The plan is applied, although its files no longer fit the tree.
-                    report = new FolderReport(found.origin(), found.commit(), List.of(), List.of(), List.of(), commit, true);
+                    report = new FolderReport(
+                            found.origin(), found.commit(), List.of(), List.of(), List.of(), commit, true);
                 }
             }
             return commit != null;
@@ -259,15 +260,15 @@ public final class FolderCommit implements PreparedApply {
                                         writer.branch().changeId(draft, info).blob()))
                                 .setHasDeadline(info.deadline() != null));
                 FolderMerge made = Objects.requireNonNull(merge);
-                report = made.report(List.of(), null); // a commit that has landed must not appear to fail by a later read
+                report = made.report(
+                        List.of(), null); // a commit that has landed must not appear to fail by a later read
                 Content content = made.nextBase(draft.next());
                 if (info.deadline() != null) {
                     next.addUndos(made.undo(commit, content));
                 }
                 Base current = baseOf(draft.base());
                 hasRecorded = true;
-                if (!base.isSameAs(current)
-                        || !current.replace(content, next)) {
+                if (!base.isSameAs(current) || !current.replace(content, next)) {
                     isOutdated = true;
                     throw StoredFolders.contention();
                 }
@@ -279,8 +280,7 @@ public final class FolderCommit implements PreparedApply {
             FolderMerge made = Objects.requireNonNull(merge);
             Base current = baseOf(head);
             Application.Builder next = base.successor(folder.exported());
-            if (!base.isSameAs(current)
-                    || !(made.keepsBase(next) || current.replace(made.nextBase(head), next))) {
+            if (!base.isSameAs(current) || !(made.keepsBase(next) || current.replace(made.nextBase(head), next))) {
                 return false;
             }
             records.settle();

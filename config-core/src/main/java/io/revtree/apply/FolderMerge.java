@@ -17,6 +17,7 @@ import io.revtree.commit.BranchHead;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.FolderReport;
 import io.revtree.history.CommitObject;
+import io.revtree.memory.PagedList;
 import io.revtree.merge.ThreeWayMerge;
 import io.revtree.merge.ThreeWayMerge.Merged;
 import io.revtree.repository.Repository;
@@ -72,7 +73,14 @@ final class FolderMerge {
     /** The tree of the head until {@link #merge} has run. */
     private Tree result;
 
-    FolderMerge(Repository repository, BranchHead head, Base recorded, BaseSearch.Found found, FileTree given, ApplyOptions options, CommitKeys keys) {
+    FolderMerge(
+            Repository repository,
+            BranchHead head,
+            Base recorded,
+            BaseSearch.Found found,
+            FileTree given,
+            ApplyOptions options,
+            CommitKeys keys) {
         Tree tree = head.tree();
         BlobId schema = head.commit().schema();
         this.repository = repository;
@@ -92,14 +100,21 @@ final class FolderMerge {
         this.files = renewed;
         this.formerTexts = contents.links(given.tree(), files);
 
-        DeepContent content = new DeepContent(repository.schemas().read(repository.schemas().next(schema)).deepTypes());
+        DeepContent content = new DeepContent(
+                repository.schemas().read(repository.schemas().next(schema)).deepTypes());
         this.candidates = bases.stream()
                 .map(base -> new Sides(tree, base, given.with(files), options, content, this::isInOtherFolder))
                 .toList();
         this.fromBase = candidates.get(0);
         // The files win everywhere if the tree has no changes against the base.
         this.sides = options.isExact()
-                ? new Sides(tree, new Snapshot(tree, coverage, ByteString.EMPTY), given.with(files), options, content, place -> false)
+                ? new Sides(
+                        tree,
+                        new Snapshot(tree, coverage, ByteString.EMPTY),
+                        given.with(files),
+                        options,
+                        content,
+                        place -> false)
                 : fromBase;
     }
 
@@ -107,7 +122,8 @@ final class FolderMerge {
     private boolean isInOtherFolder(NodePlace place) {
         if (otherFolders == null) {
             otherFolders = recorded.ofOtherFolders().stream()
-                    .filter(other -> coverage.overlaps(Coverage.of(head.tree().context().rootType(), other.getPatternsList())))
+                    .filter(other ->
+                            coverage.overlaps(Coverage.of(head.tree().context().rootType(), other.getPatternsList())))
                     .map(other -> contents.read(Contents.of(other)))
                     .toList();
         }
@@ -119,9 +135,14 @@ final class FolderMerge {
 
     /** Merges, and returns the sealed result. */
     Tree merge(Function<Conflict, MergeChoice> decide) {
-        TreeSecrets secrets = repository.secrets().of(repository.schemas().next(head.commit().schema()));
+        TreeSecrets secrets =
+                repository.secrets().of(repository.schemas().next(head.commit().schema()));
         if (secrets != null) {
-            FileSecrets.refuseRetired(secrets, files, Stream.concat(Stream.of(head.tree()), bases.stream().map(Snapshot::tree)).toList());
+            FileSecrets.refuseRetired(
+                    secrets,
+                    files,
+                    Stream.concat(Stream.of(head.tree()), bases.stream().map(Snapshot::tree))
+                            .toList());
         }
         if (sides == fromBase) {
             refuse(doubts());
@@ -154,7 +175,10 @@ final class FolderMerge {
         List<Effect> effects = candidates.stream().map(this::effect).toList();
         Effect expected = found.isLost() ? new Effect(head.tree(), Set.of()) : effects.get(0);
         for (Effect effect : effects) {
-            TreeDiff.between(expected.tree, effect.tree, change -> places.add(change.path().toString()));
+            TreeDiff.between(
+                    expected.tree,
+                    effect.tree,
+                    change -> places.add(change.path().toString()));
             Stream.concat(expected.open.stream(), effect.open.stream())
                     .filter(place -> expected.open.contains(place) != effect.open.contains(place))
                     .forEach(places::add);
@@ -205,12 +229,14 @@ final class FolderMerge {
     /** Returns the files as the next base, with the head or the commit of this merge as their anchor. */
     Content nextBase(BranchHead anchor) {
         Tree next = fromBase.files().in(anchor.tree().context(), head.tree());
-        return new Contents(repository, anchor.commit(), anchor.tree(), recorded.head()).write(new Snapshot(next, coverage, formerTexts));
+        return new Contents(repository, anchor.commit(), anchor.tree(), recorded.head())
+                .write(new Snapshot(next, coverage, formerTexts));
     }
 
     /** Returns the way back from the next base, for a commit with a deadline. */
     Undo undo(CommitObject commit, Content next) {
-        Undo.Builder undo = Undo.newBuilder().setTransaction(commit.transaction().toString());
+        Undo.Builder undo =
+                Undo.newBuilder().setTransaction(commit.transaction().toString());
         Snapshot base = bases.get(0);
         if (found.isCertain() && base.coverage().inPresentNames().toList().equals(coverage.patterns())) {
             return undo.setBefore(contents.write(base)).setAfter(next).build();
@@ -233,19 +259,21 @@ final class FolderMerge {
                             ? conflict.path()
                             : ConfigPath.parse(conflict.path()).field(field).toString());
         }
-        List<ConfigChange> drift = repository.previewed(head.commit().schema(), sides.files(), result).stream()
-                .filter(change -> !nodes.contains(change.path()))
-                .filter(change -> isDrift(ConfigPath.parse(change.path()), subtrees))
-                .toList();
+        List<ConfigChange> drift = PagedList.filter(
+                repository.previewed(head.commit().schema(), sides.files(), result),
+                change -> !nodes.contains(change.path()) && isDrift(ConfigPath.parse(change.path()), subtrees));
         return new FolderReport(
-found.origin(), found.commit(),
+                found.origin(),
+                found.commit(),
                 drift,
                 sides.removals(),
                 sides.emptyPatterns(),
                 alreadyApplied,
- !found.isCertain() || fromBase.changesBase()
+                !found.isCertain()
+                        || fromBase.changesBase()
                         || !fromBase.removals().isEmpty()
-                        || !fromBase.unbased().isEmpty(), sides.handedOver());
+                        || !fromBase.unbased().isEmpty(),
+                sides.handedOver());
     }
 
     private boolean isDrift(ConfigPath path, Set<String> excepted) {

@@ -323,7 +323,8 @@ final class FolderRecords {
                         && bytes(head.getValue().id()).equals(application.getSentOn()));
     }
 
-    private static Records.Builder settled(Records records, Set<String> landed, Set<String> dropped, Set<String> decided) {
+    private static Records.Builder settled(
+            Records records, Set<String> landed, Set<String> dropped, Set<String> decided) {
         List<Receipt> receipts = new ArrayList<>(records.getReceiptsList());
         Records.Builder settled = records.toBuilder().clearApplications().clearReceipts();
         for (Application each : records.getApplicationsList()) {
@@ -338,7 +339,10 @@ final class FolderRecords {
                                         .setIsSettled(true)
                                         .clearSentOn()
                                         .clearReceipt()
-.clearUndos().addAllUndos(each.getUndosList().stream().filter(undo -> !decided.contains(undo.getTransaction())).toList())
+                                        .clearUndos()
+                                        .addAllUndos(each.getUndosList().stream()
+                                                .filter(undo -> !decided.contains(undo.getTransaction()))
+                                                .toList())
                                         .build()
                                 : each);
             }
@@ -356,7 +360,8 @@ final class FolderRecords {
         if (anchor == null) {
             return null;
         }
-        return !records.getMovedFrom().isEmpty() && records.getMovedExport().getAnchor().equals(bytes(anchor.id()))
+        return !records.getMovedFrom().isEmpty()
+                        && records.getMovedExport().getAnchor().equals(bytes(anchor.id()))
                 ? new Export(records.getMovedFrom(), anchor, records.getMovedExport(), true)
                 : new Export(bytes(anchor.id()), anchor, Contents.of(anchor, records.getExportPatternsList()), false);
     }
@@ -364,14 +369,19 @@ final class FolderRecords {
     void keepExport(CommitObject commit, Coverage coverage) {
         Tree unused = side.commit(tree -> with(
                 tree,
-                records(tree).toBuilder().clearExportPatterns().addAllExportPatterns(coverage.encoded()).clearMovedFrom()));
+                records(tree).toBuilder()
+                        .clearExportPatterns()
+                        .addAllExportPatterns(coverage.encoded())
+                        .clearMovedFrom()));
         repository.refs().hold(tags + EXPORT, commit);
     }
 
     /** Keeps an export as a content with a later anchor, and releases its present one. */
     void moveExport(Export export, CommitObject anchor, Content content) {
         Tree unused = side.commitIfExists(
-                tree -> with(tree, records(tree).toBuilder().setMovedFrom(export.id).setMovedExport(content)), () -> true);
+                tree -> with(
+                        tree, records(tree).toBuilder().setMovedFrom(export.id).setMovedExport(content)),
+                () -> true);
         repository.refs().hold(tags + EXPORT, anchor);
     }
 
@@ -387,7 +397,8 @@ final class FolderRecords {
         Records.Builder rest = Records.newBuilder().addAllReceipts(records.getReceiptsList());
         boolean existed = rest.getReceiptsCount() == 0
                 ? side.delete()
-                : side.commitIfExists(tree -> with(tree, rest), () -> true) != null && records.getApplicationsCount() > 0;
+                : side.commitIfExists(tree -> with(tree, rest), () -> true) != null
+                        && records.getApplicationsCount() > 0;
         listed.forEach(tag -> deleteTag(tag, null));
         return existed || !listed.isEmpty();
     }

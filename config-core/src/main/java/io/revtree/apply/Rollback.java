@@ -22,7 +22,10 @@ record Rollback(Repository repository, CommitObject taken, CommitObject by) {
     Application of(Application application) {
         Contents contents = Contents.at(repository, by);
         List<Undo> undos = application.getUndosList();
-        int own = undos.stream().map(Undo::getTransaction).toList().indexOf(taken.transaction().toString());
+        int own = undos.stream()
+                .map(Undo::getTransaction)
+                .toList()
+                .indexOf(taken.transaction().toString());
         Undo undo = own < 0 ? Undo.getDefaultInstance() : undos.get(own);
         UnaryOperator<Snapshot> change = undo.hasBefore() ? byRecord(contents, undo) : byHistory(contents);
         UnaryOperator<Content> undone = content -> contents.write(change.apply(contents.read(content)));
@@ -56,7 +59,8 @@ record Rollback(Repository repository, CommitObject taken, CommitObject by) {
 
     /** Returns the change for a base that agreed with the tree wherever the commit changed it. */
     private UnaryOperator<Snapshot> byHistory(Contents contents) {
-        // A value can go back further than to its state before the commit, or stay because another commit has changed it.
+        // A value can go back further than to its state before the commit, or stay because another commit has changed
+        // it.
         return files -> contents.patched(
                 contents.patched(files, contents.treeOf(parent(by)), contents.treeOf(by)),
                 contents.treeOf(taken),
@@ -65,13 +69,5 @@ record Rollback(Repository repository, CommitObject taken, CommitObject by) {
 
     private CommitObject parent(CommitObject commit) {
         return Objects.requireNonNull(repository.commits().ownParent(commit));
-    }
-
-    /** Returns whether the commit that was taken back is a merge that brought another commit to its branch. */
-    boolean undoesMergeOf(CommitObject merged) {
-        return taken.parents().size() > 1
-                && !merged.id().equals(taken.id())
-                && repository.commits().descendsFrom(taken, merged)
-                && !repository.commits().descendsFrom(parent(taken), merged);
     }
 }

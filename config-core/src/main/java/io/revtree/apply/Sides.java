@@ -5,6 +5,7 @@ import io.revtree.apply.Contents.Snapshot;
 import io.revtree.apply.Coverage.Position;
 import io.revtree.collection.EditOwner;
 import io.revtree.folder.ApplyOptions;
+import io.revtree.memory.WorkMemory;
 import io.revtree.prolly.Difference;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.Key;
@@ -72,6 +73,7 @@ final class Sides {
     }
 
     private static final byte[] NO_FIELDS = {};
+    private static final int ENTRY_BYTES = 400;
 
     private final TreeContext context;
     private final DeepContent content;
@@ -83,6 +85,7 @@ final class Sides {
     private final List<String> handedOver = new ArrayList<>();
     private final List<NodePair> addedByBoth = new ArrayList<>();
     private final Predicate<NodePlace> isInOtherFolder;
+    private final WorkMemory.Tally memory = new WorkMemory.Tally();
     private final Tree base;
     private final Tree files;
 
@@ -94,7 +97,13 @@ final class Sides {
      *
      * @param isInOtherFolder tells the nodes that must not be removed
      */
-    Sides(Tree head, Snapshot stored, FileTree given, ApplyOptions options, DeepContent content, Predicate<NodePlace> isInOtherFolder) {
+    Sides(
+            Tree head,
+            Snapshot stored,
+            FileTree given,
+            ApplyOptions options,
+            DeepContent content,
+            Predicate<NodePlace> isInOtherFolder) {
         this.isInOtherFolder = isInOtherFolder;
         this.context = head.context();
         this.content = content;
@@ -102,7 +111,10 @@ final class Sides {
         this.usedPatterns = given.usedPatterns();
         head.keepSchema();
         Made root = node(
-                new At(NodePlace.root(context.rootType()), given.coverage().start(), stored.coverage().start()),
+                new At(
+                        NodePlace.root(context.rootType()),
+                        given.coverage().start(),
+                        stored.coverage().start()),
                 new Given(head.root(), stored.tree().root(), given.tree().root()));
         this.base = head.withRoot(Objects.requireNonNull(root.base)).seal();
         this.files = head.withRoot(Objects.requireNonNull(root.file)).seal();
@@ -113,7 +125,9 @@ final class Sides {
         for (NodePair added : addedByBoth) {
             root = added.place().changedIn(root, added.place().key(), empty -> empty.withOwn(added.ownBefore()));
         }
-        return addedByBoth.isEmpty() ? List.of(base) : List.of(base, base.withRoot(root).seal());
+        return addedByBoth.isEmpty()
+                ? List.of(base)
+                : List.of(base, base.withRoot(root).seal());
     }
 
     /** Returns the topmost nodes that the files would remove, and that stay because another folder has them. */
@@ -300,7 +314,7 @@ final class Sides {
     }
 
     /** Returns the children of a container with keys that can be covered, and are not equal in all three trees. */
-    private static SortedMap<Key, Given> differing(At at, Given given, ChildField field) {
+    private SortedMap<Key, Given> differing(At at, Given given, ChildField field) {
         SortedMap<Key, Given> children = new TreeMap<>();
         List<Key> named = at.now.isCovered() ? null : at.now.keysIn(field);
         if (named != null) {
@@ -308,13 +322,20 @@ final class Sides {
             return children;
         }
         Container ofHead = Nodes.container(given.head, field);
-        Container.differences(ofHead, Nodes.container(given.file, field))
-                .forEachRemaining(each -> children.put(each.key(), new Given(each.left(), each.left(), each.right())));
+        Container.differences(ofHead, Nodes.container(given.file, field)).forEachRemaining(each -> {
+            count(each);
+            children.put(each.key(), new Given(each.left(), each.left(), each.right()));
+        });
         Container.differences(ofHead, Nodes.container(given.base, field)).forEachRemaining(each -> {
+            count(each);
             Given known = children.get(each.key());
             children.put(each.key(), new Given(each.left(), each.right(), known == null ? each.left() : known.file));
         });
         return children;
+    }
+
+    private void count(Difference<Node> held) {
+        memory.add(ENTRY_BYTES + Node.messageBytes(held.left()));
     }
 
     /** Returns a node with all below it, encoded like another one. */
@@ -342,6 +363,7 @@ final class Sides {
                 Container.differences(target.container(field), Nodes.container(source, field));
         while (differences.hasNext()) {
             Difference<Node> each = differences.next();
+            count(each);
             Node child = each.right();
             made = Nodes.with(
                     made, field, each.key(), each.left(), child == null ? null : whole(child, each.left()), owner);

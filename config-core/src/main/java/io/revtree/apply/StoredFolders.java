@@ -65,7 +65,8 @@ public final class StoredFolders implements Folders {
                         each.application().getBranch(), each.anchor().commit()))
                 .toList();
         Export export = records.export(read);
-        return new FolderStatus(name, bases, export == null ? null : export.anchor().commit());
+        return new FolderStatus(
+                name, bases, export == null ? null : export.anchor().commit());
     }
 
     @Override
@@ -76,7 +77,8 @@ public final class StoredFolders implements Folders {
         }
         FolderRecords records = new FolderRecords(repository, name);
         Records read = records.read();
-        List<Pattern> patterns = new ArrayList<>(records.export(read) == null ? List.of() : read.getExportPatternsList());
+        List<Pattern> patterns =
+                new ArrayList<>(records.export(read) == null ? List.of() : read.getExportPatternsList());
         read.getApplicationsList().forEach(each -> patterns.addAll(each.getPatternsList()));
         return Coverage.of(rootType(repository.find(commit.toString())), patterns)
                 .inPresentNames()
@@ -105,7 +107,8 @@ public final class StoredFolders implements Folders {
         Folder.checkName(name);
         repository.checkOpen();
         if (!new FolderRecords(repository, name).forget()) {
-            List<String> others = list().stream().map(FolderStatus::name).limit(10).toList();
+            List<String> others =
+                    list().stream().map(FolderStatus::name).limit(10).toList();
             throw new FolderException(
                     FaultKind.NOT_FOUND,
                     null,
@@ -134,10 +137,8 @@ public final class StoredFolders implements Folders {
                 if (export != null && isBetween(taken, export.anchor(), by)) {
                     records.moveExport(export, by, rollback.of(export.content()));
                 }
-                moveBase(records, branch, by, false, (base, anchor) -> base.hasTakeBacks());
+                moveBase(records, branch, by, (base, anchor) -> base.hasTakeBacks());
                 records.markTakenBack(taken.id());
-            } else {
-                moveBase(records, branch, by, true, (base, anchor) -> rollback.undoesMergeOf(anchor));
             }
         }
     }
@@ -157,7 +158,7 @@ public final class StoredFolders implements Folders {
     }
 
     private void followSchema(FolderRecords records, String branch, CommitObject head) {
-        moveBase(records, branch, head, false, (base, anchor) -> !sealsAlike(anchor, head));
+        moveBase(records, branch, head, (base, anchor) -> !sealsAlike(anchor, head));
     }
 
     /**
@@ -182,7 +183,8 @@ public final class StoredFolders implements Folders {
                 .filter(head -> repository.commits().descendsFrom(head, export.anchor()))
                 .findFirst()
                 .filter(head -> !sealsAlike(export.anchor(), head))
-                .ifPresent(head -> records.moveExport(export, head, Contents.at(repository, head).moved(export.content())));
+                .ifPresent(head -> records.moveExport(
+                        export, head, Contents.at(repository, head).moved(export.content())));
     }
 
     private void forEachLogging(String consequence, Consumer<FolderRecords> action) {
@@ -208,7 +210,8 @@ public final class StoredFolders implements Folders {
         return was.secretFields().containsAll(now.secretFields()) && Objects.equals(was.sealingKey(), now.sealingKey());
     }
 
-    private void moveBase(FolderRecords records, String branch, CommitObject head, boolean isLost, BiPredicate<Base, CommitObject> isOutdated) {
+    private void moveBase(
+            FolderRecords records, String branch, CommitObject head, BiPredicate<Base, CommitObject> isOutdated) {
         Retries tries = new Retries(TRIES_MAX);
         while (tries.next()) {
             Base base = new Base(repository, records, branch, head);
@@ -216,7 +219,7 @@ public final class StoredFolders implements Folders {
             if (anchor == null || !isOutdated.test(base, anchor)) {
                 return;
             }
-            if (base.moveToHead(isLost)) {
+            if (base.moveToHead()) {
                 records.settle();
                 return;
             }

@@ -2,6 +2,7 @@ package io.revtree.folder;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
+import io.revtree.memory.PagedList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public record FolderReport(
 
     /** Copies the lists. */
     public FolderReport {
-        drift = List.copyOf(drift);
+        drift = PagedList.copyOf(drift);
         removals = List.copyOf(removals);
         emptyPatterns = List.copyOf(emptyPatterns);
         handedOver = List.copyOf(handedOver);
@@ -58,7 +59,14 @@ public record FolderReport(
      * @param alreadyApplied the commit that has made the expected change before; otherwise null
      * @param isEdited whether the files differ from the base
      */
-    public FolderReport(Base base, @Nullable CommitId baseCommit, List<ConfigChange> drift, List<String> removals, List<String> emptyPatterns, @Nullable CommitId alreadyApplied, boolean isEdited) {
+    public FolderReport(
+            Base base,
+            @Nullable CommitId baseCommit,
+            List<ConfigChange> drift,
+            List<String> removals,
+            List<String> emptyPatterns,
+            @Nullable CommitId alreadyApplied,
+            boolean isEdited) {
         this(base, baseCommit, drift, removals, emptyPatterns, alreadyApplied, isEdited, List.of());
     }
 }

@@ -83,7 +83,9 @@ final class ScalarSchemas {
     static JsonObject key(FieldDescriptor key) {
         JsonElement pattern = of(key).get("pattern");
         // An editor takes YAML's merge key for a name.
-        return pattern == null ? new JsonObject() : object("pattern", new JsonPrimitive(pattern.getAsString() + "|^<<$"));
+        return pattern == null
+                ? new JsonObject()
+                : object("pattern", new JsonPrimitive(pattern.getAsString() + "|^<<$"));
     }
 
     static JsonObject time() {

@@ -45,7 +45,9 @@ public final class FileSecrets {
                     .map(SecretValue::withContext)
                     .collect(Collectors.toSet());
             refuse(
-                    retired.stream().filter(value -> !stored.contains(value.withContext())).toList(),
+                    retired.stream()
+                            .filter(value -> !stored.contains(value.withContext()))
+                            .toList(),
                     "the files have secrets that are not sealed with the key of the branch",
                     "seal the values anew with revtree seal, or export the folder again with --force, which overwrites all"
                             + " edits that were not applied");

@@ -84,6 +84,7 @@ public final class FormerTexts {
     }
 
     private static ByteString hash(SecretValue value) {
-        return ByteString.copyFrom(Envelope.newDigest().digest(value.withContext().toByteArray()), 0, HASH_BYTES);
+        return ByteString.copyFrom(
+                Envelope.newDigest().digest(value.withContext().toByteArray()), 0, HASH_BYTES);
     }
 }

@@ -32,7 +32,9 @@ class UncertainBasesTest extends Applying {
     }
 
     private void assertRefused(Folder folder, String... words) {
-        assertThatThrownBy(prepare(folder)::submit).isInstanceOf(FolderException.class).hasMessageContainingAll(words);
+        assertThatThrownBy(prepare(folder)::submit)
+                .isInstanceOf(FolderException.class)
+                .hasMessageContainingAll(words);
     }
 
     @ParameterizedTest
@@ -84,7 +86,7 @@ class UncertainBasesTest extends Applying {
 
         other.confirmations().rollback(root.head().commit().id().toString());
 
-        assertRefused(folder(), A, "taken back");
+        assertThat(plan()).containsExactly("UPDATE " + A);
     }
 
     @Test
@@ -209,14 +211,16 @@ class UncertainBasesTest extends Applying {
     @Test
     void aNodeWhoseFileHasMovedToAnotherFolderStaysUntilThatOneRemovesIt() {
         apply();
-        prepare(new Folder("second", patterns, null, Map.of(B, files.remove(B)))).submit();
+        prepare(new Folder("second", patterns, null, Map.of(B, files.remove(B))))
+                .submit();
 
         PreparedApply first = prepare(folder());
         first.submit();
 
         assertThat(other.refresh().exists(B)).isTrue();
         assertThat(first.report().handedOver()).containsExactly(B);
-        prepare(new Folder("second", patterns, null, Map.of(C, listener("c", 1)))).submit();
+        prepare(new Folder("second", patterns, null, Map.of(C, listener("c", 1))))
+                .submit();
         assertThat(other.refresh().exists(B)).isFalse();
     }
 }

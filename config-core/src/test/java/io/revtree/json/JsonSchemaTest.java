@@ -188,7 +188,9 @@ class JsonSchemaTest {
         for (var member : TYPE.findFieldByName("text").getRealContainingOneof().getFields()) {
             String json = "{'text': 'a', '" + member.getName() + "': null}";
             if (!member.getName().equals("text")) {
-                assertThat(errors(PLAIN, json).isEmpty()).as(json).isEqualTo(catchThrowable(() -> CODEC.read(json(json), TYPE)) == null);
+                assertThat(errors(PLAIN, json).isEmpty())
+                        .as(json)
+                        .isEqualTo(catchThrowable(() -> CODEC.read(json(json), TYPE)) == null);
             }
         }
     }

@@ -125,12 +125,14 @@ class FoldersTest {
         String rekeyed = Fleets.password(root.refresh(), B);
 
         for (String edit : List.of("first", "second")) {
-            PreparedApply apply = files.apply(withPassword(root, a, edit), b.toBuilder().setNote(edit).build());
+            PreparedApply apply = files.apply(
+                    withPassword(root, a, edit), b.toBuilder().setNote(edit).build());
             apply.submit();
 
             assertThat(apply.report().drift()).isEmpty();
             assertThat(Fleets.revealed(fleets.keyHolder(), A)).isEqualTo(edit);
-            assertThat(root.get(B)).isEqualTo(b.toBuilder().setNote(edit).setPassword(rekeyed).build());
+            assertThat(root.get(B))
+                    .isEqualTo(b.toBuilder().setNote(edit).setPassword(rekeyed).build());
         }
         assertThat(stored().contains(b.getPassword())).isEqualTo(!isPruned);
     }
@@ -146,7 +148,8 @@ class FoldersTest {
         fleets.rekey();
         pruneIf(isPruned, root);
 
-        assertThat(files.apply(withPassword(root, a, "edit"), b).preview().conflicts()).hasSize(1);
+        assertThat(files.apply(withPassword(root, a, "edit"), b).preview().conflicts())
+                .hasSize(1);
         files.apply(a, b).submit();
         files.apply(a, b).submit();
 
@@ -187,7 +190,8 @@ class FoldersTest {
     @Test
     void anEditThatWasSealedWithTheRetiredKeyIsRefused() {
         ConfigRoot root = fleets.create();
-        PreparedApply apply = exported(root, true).apply(withPassword(root, root.get(A, Device.class), "edit"), root.get(B));
+        PreparedApply apply =
+                exported(root, true).apply(withPassword(root, root.get(A, Device.class), "edit"), root.get(B));
         fleets.rekey();
 
         assertThatThrownBy(apply::submit).hasMessageContainingAll("(" + A + " password)", "revtree seal");

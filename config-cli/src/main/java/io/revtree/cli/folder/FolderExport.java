@@ -134,7 +134,8 @@ public final class FolderExport {
         }
         boolean isSameFolder = old != null && old.name().equals(name) && hasPatterns(layout);
         int unchanged = wanted.size() - due.size();
-        boolean mayRestoreFiles = wanted.size() > kept.size() && old != null && (old.commit() != null || !present.isEmpty());
+        boolean mayRestoreFiles =
+                wanted.size() > kept.size() && old != null && (old.commit() != null || !present.isEmpty());
         if (!options.isForced && (!gone.isEmpty() || unchanged < kept.size() || mayRestoreFiles)) {
             String remedy = "; correct the files, or add " + FORCE;
             // A plan reads the files by their own patterns, and by the newest schema.

@@ -58,7 +58,8 @@ public final class FolderTexts {
             refusePart(folder);
             throw new CommandFault(
                     (Files.isDirectory(folder) ? folder + " has no " + Manifest.FILE : folder + " is not a folder")
-                            + "; revtree export --dir " + (Files.isRegularFile(folder) ? "DIR" : folder) + " --split PATTERN writes one");
+                            + "; revtree export --dir " + (Files.isRegularFile(folder) ? "DIR" : folder)
+                            + " --split PATTERN writes one");
         }
         return readAny(folder, terminal);
     }
@@ -67,7 +68,10 @@ public final class FolderTexts {
     public static void refusePart(Path part) {
         for (Path above = part.toAbsolutePath().normalize().getParent(); above != null; above = above.getParent()) {
             if (Files.exists(above.resolve(Manifest.FILE))) {
-                String whole = (part.isAbsolute() ? above : Path.of("").toAbsolutePath().relativize(above)).toString();
+                String whole = (part.isAbsolute()
+                                ? above
+                                : Path.of("").toAbsolutePath().relativize(above))
+                        .toString();
                 throw new CommandFault(part + " is only a part of a folder; name " + (whole.isEmpty() ? "." : whole)
                         + ", which has " + Manifest.FILE);
             }
@@ -121,7 +125,9 @@ public final class FolderTexts {
     /** Returns the files with other endings than those of nodes: either documentation and litter, or the rest. */
     List<String> otherFiles(boolean isIgnored) {
         return otherFiles.stream()
-                .filter(name -> IGNORED.matcher(name.substring(name.lastIndexOf('/') + 1)).matches() == isIgnored)
+                .filter(name -> IGNORED.matcher(name.substring(name.lastIndexOf('/') + 1))
+                                .matches()
+                        == isIgnored)
                 .toList();
     }
 

@@ -91,7 +91,8 @@ final class Layout {
         try {
             Level level = levelOf(name.substring(0, slash), new ArrayList<>(), "");
             return level != null
-                    && Stream.concat(Stream.ofNullable(level.others), level.named.values().stream()).anyMatch(below -> below.isFile);
+                    && Stream.concat(Stream.ofNullable(level.others), level.named.values().stream())
+                            .anyMatch(below -> below.isFile);
         } catch (CommandFault e) {
             return false;
         }
@@ -156,9 +157,10 @@ final class Layout {
         Key key = parsed(shape, segment);
         if (key == null) {
             Key meant = parsed(shape, NUMBER_PADDING.matcher(segment).replaceAll("$1"));
-            String remedy = meant == null ? "a key is " + shape.expected() : "rename it to " + FileNames.of(shape.format(meant)).get(0) + ending;
-            throw new CommandFault(
-                    "the name '" + name + "' is not a key of " + above.field.name() + "; " + remedy);
+            String remedy = meant == null
+                    ? "a key is " + shape.expected()
+                    : "rename it to " + FileNames.of(shape.format(meant)).get(0) + ending;
+            throw new CommandFault("the name '" + name + "' is not a key of " + above.field.name() + "; " + remedy);
         }
         return shape.format(key);
     }

@@ -59,7 +59,10 @@ final class Findings {
                 sections,
                 "Patterns without any file" + (prunes ? "" : ", whose removals need --allow-empty too"),
                 report.emptyPatterns().stream().map(pattern -> "- " + pattern));
-        add(sections, "Nodes that stay, since another folder has applied them", report.handedOver().stream().map(path -> "  " + path));
+        add(
+                sections,
+                "Nodes that stay, since another folder has applied them",
+                report.handedOver().stream().map(path -> "  " + path));
         add(sections, "Conflicts (ours is the tree, theirs the files)", conflicts.stream());
         int listed = outcome.violations().size();
         add(

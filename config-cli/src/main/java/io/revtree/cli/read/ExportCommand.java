@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Print a subtree as JSON or YAML, or write it to a folder of files.",
             "The text has the node with everything below it, and import can read it. The folder is for plan and"
                     + " apply.",
-            "The limit is 64 MiB of encoded fields; export a larger tree in parts, or with --dir."
+            "With --store, the limit is 64 MiB of encoded fields; export a larger tree in parts, or with --dir."
         },
         footer = {
             "",
