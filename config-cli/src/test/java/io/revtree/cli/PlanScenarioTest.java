@@ -362,4 +362,32 @@ class PlanScenarioTest {
             }
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store", "server"})
+    void onlyTheFolderItselfExportsOtherPatternsUnderItsName(String door) throws IOException {
+        begin(door);
+        Path look = folder.resolve("look/config");
+
+        revtree.run("export", "--dir", look.toString(), "--split", "/").fails(1, "other patterns", "--name");
+
+        assertThat(look).doesNotExist();
+        revtree.run("export", "--dir", look.toString(), "--split", "/devices/*").succeeds();
+        assertThat(run("export --dir config --split /devices/a").succeeds().err())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store", "server"})
+    void aNodeThatIsLeftToAnotherFolderIsNamed(String door) throws IOException {
+        begin(door);
+        revtree.file("second/revtree.yaml", "name: second\npatterns: [/devices/b]\n");
+        revtree.file("second/devices/b.yaml", "vlan: 2");
+        revtree.run("apply", folder.resolve("second").toString(), "--exact").commit();
+        Files.delete(folder.resolve("config/devices/b.yaml"));
+
+        assertThat(run("plan config --prune").out()).contains("  /devices/b\n", "1 node left to another folder");
+        assertThat(run("apply config --prune").err()).contains("another folder has applied /devices/b");
+        assertThat(vlan("b")).isEqualTo("2");
+    }
 }

@@ -55,15 +55,20 @@ public final class FolderExport {
             @Nullable Format format,
             boolean isForced) {}
 
-    /**
-     * The numbers of the files of nodes, by what has happened to them.
-     *
-     * @param name the name of the folder
-     * @param patterns the patterns of the folder
-     * @param hasNewCommit whether the manifest has got the commit of the exported state
-     */
-    public record Result(
-            String name, List<String> patterns, int written, int removed, int unchanged, boolean hasNewCommit) {}
+    /** The numbers of the files of nodes, by what has happened to them. */
+    public record Result(int written, int removed, int unchanged) {}
+
+    /** The step that records a new export in the tree. It runs before any file is touched, and may refuse. */
+    @FunctionalInterface
+    public interface Keeper {
+
+        /**
+         * Records the export.
+         *
+         * @param previous the patterns that the directory had under this name; none if the name is new to it
+         */
+        void keep(String name, List<String> patterns, List<String> previous);
+    }
 
     private final Path directory;
     private final Options options;
@@ -91,7 +96,8 @@ public final class FolderExport {
     }
 
     /** Exports a state of a tree. Errors in files and progress go to the terminal. */
-    public static Result run(Path directory, Options options, TreeConnection tree, TreeState state, Terminal terminal) {
+    public static Result run(
+            Path directory, Options options, TreeConnection tree, TreeState state, Keeper keeper, Terminal terminal) {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
             throw new CommandFault(directory + " is not a directory; name one for --dir, or a new one");
         }
@@ -99,10 +105,10 @@ public final class FolderExport {
             throw new UsageFault(directory + " has no " + Manifest.FILE
                     + " yet; say which nodes get files, as in --split / or --split '/sites/*'");
         }
-        return new FolderExport(directory, options, tree, state, terminal).export();
+        return new FolderExport(directory, options, tree, state, terminal).export(keeper);
     }
 
-    private Result export() {
+    private Result export(Keeper keeper) {
         // Read both sides.
         String name = name();
         List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
@@ -149,6 +155,16 @@ public final class FolderExport {
             }
         }
         boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files);
+        if (!keepsCommit) {
+            keeper.keep(
+                    name,
+                    canonical,
+                    old == null || !old.name().equals(name)
+                            ? List.of()
+                            : Stream.concat(old.patterns().stream(), old.exportedPatterns().stream())
+                                    .distinct()
+                                    .toList());
+        }
 
         // Write the manifest last: its commit must never be ahead of the files.
         FolderWriter writer = new FolderWriter(directory, folder);
@@ -165,7 +181,7 @@ public final class FolderExport {
                         keepsCommit && old != null ? old.exportedPatterns() : canonical,
                         longKeys(names)),
                 isSameFolder);
-        return new Result(name, canonical, due.size(), gone.size(), unchanged, !keepsCommit);
+        return new Result(due.size(), gone.size(), unchanged);
     }
 
     /**

@@ -118,7 +118,13 @@ public final class ApplyCommand extends CommitCommand {
             throw new UnexpectedChangeException(
                     planned,
                     new ConfigPreview(
-                            now.changes().shown(), List.of(), now.violations(), now.violationCount(), now.changeId()));
+                            now.changes().shown(),
+                            List.of(),
+                            now.violations(),
+                            now.violationCount(),
+                            now.changeId(),
+                            now.changes().schema(),
+                            now.changes().moves()));
         }
     }
 

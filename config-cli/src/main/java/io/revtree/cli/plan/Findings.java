@@ -49,6 +49,10 @@ final class Findings {
     /** Returns the plan for a user who has given {@code --prune}, or has not. */
     PlanReport report(boolean prunes) {
         List<Section> sections = new ArrayList<>();
+        add(
+                sections,
+                "Changes of the schema",
+                outcome.changes().schema().stream().map(each -> Text.plain(each.toString())));
         addChanges(sections, "Changes", outcome.changes().shown());
         addChanges(sections, "Drift that stays (from the files to the tree)", report.drift());
         add(

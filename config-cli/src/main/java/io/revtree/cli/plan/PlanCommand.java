@@ -91,7 +91,7 @@ public final class PlanCommand extends ServiceCommand {
             FolderOutcome planned = new Application(folder, merge.how()).plan(tree, dryRun, terminal());
             Outcome outcome = planned.outcome();
             Findings findings = new Findings(planned, files, tree);
-            hasChanges = outcome.changes().count() > 0;
+            hasChanges = !outcome.changes().isEmpty();
             String obstacles = findings.obstacles();
             ChangeId id = outcome.changeId();
             if (file != null && obstacles.isEmpty()) {

@@ -1,14 +1,15 @@
 package io.revtree.cli.read;
 
-import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.FolderExport;
 import io.revtree.cli.format.Format;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
+import io.revtree.service.request.RequestException;
 import io.revtree.store.StoreException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,25 +95,37 @@ public final class ExportCommand extends RevealingCommand {
             throw usage("a folder has patterns instead of a PATH; give each with --split, in quotes if it has a *");
         }
         FolderExport.Result result;
-        CommitId commit;
         try (TreeConnection tree = open()) {
             TreeState state = state(tree);
-            commit = state.commit().id();
+            String commit = state.commit().id().toString();
             result = FolderExport.run(
-                    folder, new FolderExport.Options(name, patterns, format, isForced), tree, state, terminal());
+                    folder,
+                    new FolderExport.Options(name, patterns, format, isForced),
+                    tree,
+                    state,
+                    (named, split, previous) -> keep(named, commit, split, previous),
+                    terminal());
         }
         landed("the folder is written");
-        if (result.hasNewCommit()) {
-            keep(commit, result);
-        }
         out.line(Text.count(result.written(), "file", "files") + " written, " + result.removed() + " removed, "
                 + result.unchanged() + " unchanged");
     }
 
     /** Keeps an exported commit from prunes. The export itself only reads, so that it works beside a writer. */
-    private void keep(CommitId commit, FolderExport.Result export) {
+    private void keep(String folder, String commit, List<String> split, List<String> previous) {
         try (TreeConnection tree = openToWrite()) {
-            boolean unused = tree.service().keepExport(export.name(), commit.toString(), export.patterns());
+            try {
+                boolean unused = tree.service().keepExport(folder, commit, split);
+            } catch (RequestException e) {
+                if (e.reason() != RequestException.Reason.CONDITION_FAILED) {
+                    throw e;
+                }
+                if (previous.isEmpty()) {
+                    throw new CommandFault(e.getMessage() + "; nothing was exported", e);
+                }
+                // Only now, since a server of release 0.3 does not know the parameter.
+                boolean unused = tree.service().keepExport(folder, commit, split, previous);
+            }
         } catch (ConfigException | StoreException e) {
             note("a prune before the first apply can drop the exported commit, since it cannot be kept: "
                     + e.getMessage());

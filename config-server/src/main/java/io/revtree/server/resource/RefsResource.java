@@ -122,8 +122,9 @@ public enum RefsResource {
         String folder = call.parameters().required("name");
         String revision = call.parameters().required("rev");
         List<String> patterns = call.parameters().all("pattern");
+        List<String> previous = call.parameters().all("previous_pattern");
         call.parameters().refuseOthers();
-        boolean isKept = call.tree().keepExport(folder, revision, patterns);
+        boolean isKept = call.tree().keepExport(folder, revision, patterns, previous);
         return Reply.object(out -> out.name("kept").value(isKept));
     }
 

@@ -7,6 +7,7 @@ import io.revtree.Region;
 import io.revtree.service.access.Permit;
 import io.revtree.service.request.RequestException;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,26 @@ public record FolderRights(ConfigRoot root, Permit permit, ConfigSnapshot state)
                 && firstLacking(root.folders().patterns(name, state.commit().id()), writable) != null) {
             throw RequestException.forbidden("the name " + name + " belongs to a folder with nodes that "
                     + permit.caller().name() + " may not write; give yours another name in revtree.yaml");
+        }
+    }
+
+    /**
+     * Refuses an export that would take over the name of another folder: one with other patterns, none of which the exported folder
+     * had before.
+     */
+    public void checkExport(String name, ConfigSnapshot exported, List<String> patterns, List<String> previous) {
+        if (permit.isByRules()) {
+            checkWrite(name, patterns, root.name());
+        }
+        Set<String> known =
+                Set.copyOf(root.folders().patterns(name, exported.commit().id()));
+        if (!known.isEmpty()
+                && !known.equals(
+                        Set.copyOf(FilePatterns.of(exported.schema(), patterns).patterns()))
+                && previous.stream().noneMatch(known::contains)) {
+            throw RequestException.conditionFailed(
+                    "the name " + name + " belongs to a folder with other patterns; give this one"
+                            + " another with --name, or drop the old one with revtree folders --forget " + name);
         }
     }
 

@@ -113,6 +113,9 @@ public final class FolderJson {
         out.name("removal_count").value(report.removals().size());
         TreeJson.texts(out, "removals", report.removals().stream().limit(max).toList());
         TreeJson.texts(out, "empty_patterns", report.emptyPatterns());
+        if (!report.handedOver().isEmpty()) {
+            TreeJson.texts(out, "handed_over", report.handedOver());
+        }
         CommitId applied = report.alreadyApplied();
         if (applied != null) {
             out.name("already_applied").value(applied.toString());
