@@ -304,10 +304,14 @@ public final class RootService implements TreeService {
 
     @Override
     public boolean keepExport(String folder, String revision, List<String> patterns) {
-        if (permit.isByRules()) {
-            new FolderRights(root, permit, root.head()).checkWrite(folder, patterns, root.name());
-        }
-        return root.folders().keepExport(folder, root.at(revision).commit().id(), patterns);
+        return keepExport(folder, revision, patterns, List.of());
+    }
+
+    @Override
+    public boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
+        var exported = root.at(revision);
+        new FolderRights(root, permit, root.head()).checkExport(folder, exported, patterns, previous);
+        return root.folders().keepExport(folder, exported.commit().id(), patterns);
     }
 
     @Override
