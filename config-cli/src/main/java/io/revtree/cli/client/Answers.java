@@ -240,7 +240,8 @@ record Answers(Schemas schemas) {
                 texts(answer, "removals"),
                 texts(answer, "empty_patterns"),
                 commitIdOrNull(answer, "already_applied"),
-                answer.get("edited").getAsBoolean());
+                answer.get("edited").getAsBoolean(),
+                answer.has("handed_over") ? texts(answer, "handed_over") : List.of());
     }
 
     static @Nullable CommitId commitIdOrNull(JsonObject object, String name) {
