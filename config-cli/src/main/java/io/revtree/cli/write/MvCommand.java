@@ -1,5 +1,11 @@
 package io.revtree.cli.write;
 
+import io.revtree.service.request.Choices;
+import org.eclipse.jetty.server.Request;
+import io.revtree.cli.format.SummaryLines;
+import io.revtree.service.summary.TargetChanges;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.service.request.WriteOptions;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import picocli.CommandLine.Command;
@@ -11,7 +17,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Give a child another key, and change all references to it.",
             "The command prints the id of the commit.",
-            "The child keeps everything below it, and stays in its container. refs lists the references."
+            "The child keeps everything below it, and stays in its container. refs lists the references.",
+            "A reconciler sees a removal and then an addition; the command names it beforehand, also with --dry-run."
         },
         footer = {"", "Example: revtree mv /profiles/gold /profiles/premium --dry-run"})
 public final class MvCommand extends WriteCommand {
@@ -28,5 +35,17 @@ public final class MvCommand extends WriteCommand {
             throw usage(newPath + " lacks the new key; write " + newPath + "KEY");
         }
         return tree -> Write.Edits.of(new Edit.Move(path, newPath));
+    }
+
+    /** Names the reconcilers that will see the move, since a driver may wipe a device on its removal. */
+    @Override
+    void announce(TreeConnection tree, Write write, WriteOptions options) {
+        if (tree.service().reconcilers().list().isEmpty()) {
+            return;
+        }
+        WriteOptions dryRun =
+                new WriteOptions(null, true, null, Choices.NONE, Integer.MAX_VALUE, null).by(options.passage());
+        TargetChanges.of(tree.service(), tree.branch(), tree.head().write(write, dryRun).changes())
+                .forEach(each -> note(SummaryLines.targets(each)));
     }
 }

@@ -17,7 +17,9 @@ abstract class WriteCommand extends CommitCommand {
         WriteOptions options = options();
         try (TreeConnection tree = open()) {
             commit(tree, out, () -> {
-                Outcome outcome = tree.head().write(request.in(tree), options);
+                Write write = request.in(tree);
+                announce(tree, write, options);
+                Outcome outcome = tree.head().write(write, options);
                 explain(outcome);
                 return outcome;
             });
@@ -36,6 +38,9 @@ abstract class WriteCommand extends CommitCommand {
     WriteOptions options() {
         return options(typed(), Choices.NONE, false);
     }
+
+    /** Tells the user what the write is going to cause. */
+    void announce(TreeConnection tree, Write write, WriteOptions options) {}
 
     /** Tells the user about an effect of the write that the arguments do not show. */
     void explain(Outcome outcome) {}
