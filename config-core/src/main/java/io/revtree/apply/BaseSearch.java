@@ -158,7 +158,7 @@ final class BaseSearch {
         }
         List<CommitObject> bases = new MergeBases(commits).of(head, exported);
         boolean isKnown = bases.size() == 1
-                && commits.all(List.of(exported))
+                && commits.all(List.of(head, exported))
                         .takeWhile(commit -> Commits.NEWEST_FIRST.compare(commit, bases.get(0)) < 0)
                         .allMatch(commit -> cuts.at(commit.id()) == null);
         return isKnown ? bases.get(0) : null;

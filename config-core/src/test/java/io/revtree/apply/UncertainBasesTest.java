@@ -8,6 +8,7 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.FolderException;
 import io.revtree.MergeChoice;
+import io.revtree.Retention;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.PreparedApply;
@@ -89,8 +90,9 @@ class UncertainBasesTest extends Applying {
         assertThat(plan()).containsExactly("UPDATE " + A);
     }
 
-    @Test
-    void anOlderApplyDoesNotStandInForAPrunedExport() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anOlderApplyDoesNotStandInForAPrunedExport(int graceHours) {
         apply();
         hotfix(A, 9);
         other.add("/listeners", listener("c", 1));
@@ -99,7 +101,7 @@ class UncertainBasesTest extends Applying {
         other.remove(C);
         files.remove(B);
 
-        pruneAll();
+        other.prune(Retention.lastCommits(1).grace(Duration.ofHours(graceHours)));
 
         assertRefused(folder(), A, B, C, "pruned");
     }
