@@ -21,6 +21,7 @@ class PackageOrderTest {
     private static final String ROOT = "io.revtree.service.root";
 
     private static final List<String> ORDER = List.of(
+            "io.revtree.service.net",
             "io.revtree.service.yaml",
             "io.revtree.service.request",
             "io.revtree.service.value",
