@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -142,5 +143,28 @@ class TokenFileTest {
         assertThatThrownBy(() -> tokens.remove("anna"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("line 2");
+    }
+
+    @Test
+    void onlyRootCanHandTheFileToAGroupAndOnlyReadOnly(@TempDir Path mount) throws IOException {
+        Path secret = mount.resolve("tokens");
+        TokenFile mounted = new TokenFile(secret);
+        mounted.add("anna", Role.READ);
+        for (String mode : List.of("rw-r-----", "r--rw----", "r--r--r--")) {
+            Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString(mode));
+            assertThatThrownBy(mounted::checkPrivate).as(mode).hasMessageContaining("by others");
+        }
+
+        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("r--r-----"));
+        if (Files.getOwner(secret).getName().equals("root")) {
+            Files.setAttribute(secret, "unix:gid", 4711);
+            mounted.add("ben", Role.READ);
+            assertThat(mounted.named("ben")).isNotNull();
+            assertThat(Files.getAttribute(secret, "unix:gid")).isEqualTo(4711);
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
+                    .isEqualTo("r--r-----");
+            Files.setAttribute(secret, "unix:uid", 4711);
+        }
+        assertThatThrownBy(mounted::checkPrivate).hasMessageContaining("by others");
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -32,6 +33,7 @@ public record PrivateFile(Path path) {
 
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("---rwxrwx");
+    private static final Set<PosixFilePermission> HANDED_OVER = PosixFilePermissions.fromString("r-xr-x---");
 
     /** A file lock belongs to the whole process, so its threads need another one. */
     private static final Object THREADS = new Object();
@@ -86,6 +88,13 @@ public record PrivateFile(Path path) {
                 written.force(true);
             }
             keepOwner(next);
+            if (isHandedOver()) {
+                PosixFileAttributes original = Files.readAttributes(path, PosixFileAttributes.class);
+                PosixFileAttributeView copy =
+                        Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+                copy.setGroup(original.group());
+                copy.setPermissions(original.permissions());
+            }
             try {
                 Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             } catch (AtomicMoveNotSupportedException e) {
@@ -110,16 +119,26 @@ public record PrivateFile(Path path) {
     }
 
     /**
-     * Checks that nobody but the owner can read the file.
+     * Checks that nobody but the owner can read the file. The group may read a read-only file of root.
      *
      * @throws IOException if others can, with the remedy in its message
      */
     public void checkPrivate() throws IOException {
         if (Files.exists(path)
                 && isPosix()
-                && Files.getPosixFilePermissions(path).stream().anyMatch(OTHERS::contains)) {
-            throw new IOException(path + " can be read by others; run chmod 600 " + path);
+                && Files.getPosixFilePermissions(path).stream().anyMatch(OTHERS::contains)
+                && !isHandedOver()) {
+            throw new IOException(path + " can be read by others; run chmod 600 " + path
+                    + ", or mount it with the owner root and the mode 440");
         }
+    }
+
+    /** Returns whether root lends the file to a group, read-only, as Kubernetes does with a Secret. */
+    private boolean isHandedOver() throws IOException {
+        return Files.exists(path)
+                && isPosix()
+                && HANDED_OVER.containsAll(Files.getPosixFilePermissions(path))
+                && Set.of("root", "0").contains(Files.getOwner(path).getName());
     }
 
     private FileAttribute<?>[] forOwner() throws IOException {
