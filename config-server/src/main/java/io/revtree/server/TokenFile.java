@@ -81,6 +81,21 @@ public final class TokenFile {
         return file.change(lines -> without(name, lines));
     }
 
+    /**
+     * Returns the role of a caller's token.
+     *
+     * @param name the caller
+     * @return the role; null if there is no token of that name
+     * @throws IOException if the file cannot be read
+     */
+    public @Nullable Role role(String name) throws IOException {
+        return read(false).values().stream()
+                .filter(caller -> caller.name().equals(name))
+                .map(Caller::role)
+                .findFirst()
+                .orElse(null);
+    }
+
     private List<String> without(String name, List<String> lines) throws IOException {
         List<String> others = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -96,7 +111,12 @@ public final class TokenFile {
     @Nullable
     Caller caller(Request request) {
         String token = Login.token(request);
-        return token == null ? null : callers().get(hash(token));
+        return token == null ? null : withToken(token);
+    }
+
+    @Nullable
+    Caller withToken(String token) {
+        return callers().get(hash(token));
     }
 
     /** Returns the caller of a name; null if there is no token for it. */
@@ -124,7 +144,7 @@ public final class TokenFile {
     }
 
     /**
-     * Checks that nobody but the owner can read the file.
+     * Checks that nobody but the owner can read the file. The group may read a read-only file of root.
      *
      * @throws IOException if others can, with the remedy in its message
      */

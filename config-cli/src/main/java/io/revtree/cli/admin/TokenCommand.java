@@ -7,6 +7,7 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Parameters;
         name = "token",
         description = {
             "Make a token with which a person or program calls revtree serve, and print it.",
-            "The file keeps only a hash of it. A new token replaces the earlier one of the same name. Running servers"
-                    + " notice at once.",
+            "The file keeps only a hash of it. A new token replaces the earlier one of the same name. The command calls"
+                    + " no server; those that use the file notice at once.",
             "To list the tokens, read the file: each line has a role, a hash and a name."
         },
         footer = {
@@ -54,20 +55,50 @@ public final class TokenCommand extends Subcommand {
     @Override
     protected void run(Output out) {
         TokenFile tokens = files.open(terminal());
+        Path file = files.path(terminal()).toAbsolutePath();
         try {
             if (deleted != null) {
                 if (!tokens.remove(deleted)) {
-                    throw new CommandFault("there is no token of " + deleted);
+                    throw new CommandFault("there is no token of " + deleted + " in " + file
+                            + "; name the server's file with --tokens");
                 }
+                noteIfServerIsMeant("removed the token of " + deleted + " from " + file);
                 return;
             }
             if (name == null) {
                 throw usage("the name of the token's user is missing");
             }
-            out.line(tokens.add(name, role()));
+            add(name, tokens, file, out);
         } catch (IOException e) {
             throw new CommandFault("the tokens cannot be written: " + Text.reason(e), e);
         }
+    }
+
+    private void add(String user, TokenFile tokens, Path file, Output out) throws IOException {
+        Role next = role();
+        Role before = tokens.role(user);
+        out.line(tokens.add(user, next));
+        out.flush();
+        if (before == null) {
+            noteIfServerIsMeant("added a token of " + user + " to " + file + ", and replaced none");
+            return;
+        }
+        note("replaced the " + word(before) + " token of " + user + " with " + (next == Role.ADMIN ? "an " : "a ")
+                + word(next) + " token in " + file
+                + (before == next ? "" : "; to keep the role, repeat this with --role " + word(before)));
+        noteIfServerIsMeant("only that file has changed");
+    }
+
+    /** Other commands work through the server in the environment, so its user expects that of this one too. */
+    private void noteIfServerIsMeant(String done) {
+        if (terminal().variable("REVTREE_SERVER") != null) {
+            note(done + "; the server in REVTREE_SERVER was not asked. If it reads another file, its tokens are"
+                    + " unchanged: run this on its machine, with --tokens FILE");
+        }
+    }
+
+    private static String word(Role role) {
+        return role.name().toLowerCase(Locale.ROOT);
     }
 
     private Role role() {
