@@ -1,7 +1,7 @@
 @echo off
 rem The revtree command of an installation on Windows. Put this folder on the PATH. It needs Java 17 or newer.
 rem REVTREE_JAVA_OPTS has options for the JVM.
-setlocal
+setlocal DisableDelayedExpansion
 
 set "revtree_java=%JAVA_HOME%\bin\java.exe"
 if not exist "%revtree_java%" for %%f in (java.exe) do set "revtree_java=%%~$PATH:f"
@@ -11,5 +11,8 @@ if not defined revtree_java (
 )
 if not defined REVTREE_PROTOC set "REVTREE_PROTOC=%~dp0..\lib\protoc.exe"
 
-"%revtree_java%" -XX:-UsePerfData %REVTREE_JAVA_OPTS% -jar "%~dp0..\lib\revtree.jar" %*
+rem java.exe would change arguments: it knows only the ANSI code page, and expands wildcards. A variable arrives whole.
+rem Quotes around the assignment would turn the quoted parts of the arguments into unquoted ones.
+set revtree_arguments=%*
+"%revtree_java%" -XX:-UsePerfData -Drevtree.argumentsVariable=revtree_arguments %REVTREE_JAVA_OPTS% -jar "%~dp0..\lib\revtree.jar"
 exit /b %ERRORLEVEL%

@@ -28,13 +28,16 @@ public final class Main {
     private Main() {}
 
     /** Runs one command and ends the JVM with its exit code. */
-    public static void main(String[] args) {
+    public static void main(String[] given) {
+        String[] args = WindowsArguments.orElse(given);
         if (args.length == 1 && (args[0].equals("--version") || args[0].equals("-V"))) {
             // Picocli would print the same, but takes several times as long to start as the JVM.
             System.exit(print(Terminal.ofProcess(), Revtree.Version.line() + "\n"));
         }
         // Protobuf logs warnings through java.util.logging, which would mix them with the output.
         LogManager.getLogManager().reset();
+        // By default, the JDK would not send the password in HTTPS_PROXY.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
         if (args.length > 0 && args[0].equals("reconcile")) {
             // Its lines name the reconciler. Those of serve keep the logger, which tells the audit log from the
             // requests.
