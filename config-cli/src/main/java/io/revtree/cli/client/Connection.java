@@ -3,6 +3,7 @@ package io.revtree.cli.client;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import io.revtree.service.json.BinaryValues;
+import io.revtree.service.net.HttpsProxy;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
@@ -136,30 +137,29 @@ final class Connection {
 
     private HttpURLConnection connect(@Nullable String token, ApiRequest request, String type, int bodyBytes) {
         try {
-            HttpURLConnection http = (HttpURLConnection)
-                    URI.create(address.base() + request.target()).toURL().openConnection();
-            if (http instanceof HttpsURLConnection secure) {
-                secure.setSSLSocketFactory(address.tls());
-            }
-            http.setRequestMethod(request.method());
-            http.setInstanceFollowRedirects(false);
-            http.setConnectTimeout((int) address.connectTimeout().toMillis());
-            http.setReadTimeout(
-                    request.hasTimeout() ? (int) address.requestTimeout().toMillis() : 0);
-            http.setRequestProperty("Accept", type);
-            http.setRequestProperty(BinaryValues.HEADER, BinaryValues.FORM);
-            http.setRequestProperty(BinaryValues.KNOWN_HEADER, answers.schemas().ids());
-            if (token != null) {
-                http.setRequestProperty("Authorization", "Bearer " + token);
-            }
-            request.headers().forEach(http::setRequestProperty);
-            if (!request.method().equals("GET")) {
-                http.setDoOutput(true);
-                http.setFixedLengthStreamingMode(
-                        bodyBytes); // in any other mode, the JDK repeats a request without an answer
-            }
-            http.connect();
-            return http;
+            return HttpsProxy.ofProcess().connect(URI.create(address.base() + request.target()), http -> {
+                if (http instanceof HttpsURLConnection secure) {
+                    secure.setSSLSocketFactory(address.tls());
+                }
+                http.setRequestMethod(request.method());
+                http.setInstanceFollowRedirects(false);
+                http.setConnectTimeout((int) address.connectTimeout().toMillis());
+                http.setReadTimeout(
+                        request.hasTimeout() ? (int) address.requestTimeout().toMillis() : 0);
+                http.setRequestProperty("Accept", type);
+                http.setRequestProperty(BinaryValues.HEADER, BinaryValues.FORM);
+                http.setRequestProperty(
+                        BinaryValues.KNOWN_HEADER, answers.schemas().ids());
+                if (token != null) {
+                    http.setRequestProperty("Authorization", "Bearer " + token);
+                }
+                request.headers().forEach(http::setRequestProperty);
+                if (!request.method().equals("GET")) {
+                    http.setDoOutput(true);
+                    http.setFixedLengthStreamingMode(
+                            bodyBytes); // in any other mode, the JDK repeats a request without an answer
+                }
+            });
         } catch (SSLException e) {
             throw new StoreUnavailableException(
                     address.base() + " cannot be reached over TLS (" + reason(e)
