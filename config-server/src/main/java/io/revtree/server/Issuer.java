@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the server's name for the issuer, which rules use: letters, digits, {@code -} and {@code _}
  * @param url the exact value of the claim {@code iss}; the discovery document is below it
  * @param audience the value that the claim {@code aud} of a bearer token must have or include
- * @param client the id of the public client with which the page and the shell log in; null if only programs log in
+ * @param client the id of the client with which the page and the shell log in; null if only programs log in
  * @param nameClaim the claim that names the user, usually {@link #NAME_CLAIM}; users must not be able to choose its value
  * @param groupsClaim the claim with the user's groups, usually {@link #GROUPS_CLAIM}
  * @param scopes the scopes that the page and the shell ask for, usually {@link #SCOPES}; they include {@code openid}
@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param keysFile the file with the issuer's keys as a JWK set; null if they are fetched
  * @param caFile the PEM file with the authorities of the issuer's TLS certificate; null for those of the JDK
  * @param tokenFile the file with a bearer token that the issuer demands for its keys; null if they are public
+ * @param clientSecretFile the file with the secret of {@code client}, which only the server sends; null for a public client
+ * @param shellClient the id of the public client with which the shell logs in; null for {@code client}
+ * @param shellClientPublicSecret the secret that the issuer demands even of {@code shellClient}, and that the server tells everybody;
+ *     null for none
  */
 public record Issuer(
         String name,
@@ -33,7 +37,10 @@ public record Issuer(
         @Nullable URI keysUrl,
         @Nullable Path keysFile,
         @Nullable Path caFile,
-        @Nullable Path tokenFile) {
+        @Nullable Path tokenFile,
+        @Nullable Path clientSecretFile,
+        @Nullable String shellClient,
+        @Nullable String shellClientPublicSecret) {
 
     /** The default claim for names. It is the only one that OpenID Connect promises to be unique and never reassigned. */
     public static final String NAME_CLAIM = "sub";
@@ -64,12 +71,66 @@ public record Issuer(
                 "keys-url must begin with https://, or with http:// for this machine");
         require(keysUrl == null || keysFile == null, "keys-url and keys-file exclude each other; remove one");
         require(!audience.isBlank(), "audience is empty; give the value that tokens for this server have in aud");
-        require(client == null || !client.isBlank(), "client is empty; give the id of a public client, or remove it");
+        require(client == null || !client.isBlank(), "client is empty; give the id of a client, or remove it");
         require(!nameClaim.isBlank(), "name-claim is empty; name a claim, or remove it");
         require(!groupsClaim.isBlank(), "groups-claim is empty; name a claim, or remove it");
         require(
                 scopes.contains("openid") && scopes.stream().allMatch(SCOPE.asMatchPredicate()),
                 "scopes must be a list of single words that includes openid");
+        require(
+                client != null || (clientSecretFile == null && shellClient == null),
+                "client-secret-file and shell-client need client; add it");
+        require(
+                shellClient == null || !(shellClient.isBlank() || shellClient.equals(client)),
+                "shell-client must be the id of a second client; correct it, or remove it");
+        require(
+                shellClientPublicSecret == null || shellClient != null,
+                "shell-client-public-secret is told to everybody, so it needs a client of its own; add shell-client");
+    }
+
+    /**
+     * Creates an issuer at which the page and the shell share one public client.
+     *
+     * @param name see {@link #name()}
+     * @param url see {@link #url()}
+     * @param audience see {@link #audience()}
+     * @param client see {@link #client()}
+     * @param nameClaim see {@link #nameClaim()}
+     * @param groupsClaim see {@link #groupsClaim()}
+     * @param scopes see {@link #scopes()}
+     * @param keysUrl see {@link #keysUrl()}
+     * @param keysFile see {@link #keysFile()}
+     * @param caFile see {@link #caFile()}
+     * @param tokenFile see {@link #tokenFile()}
+     * @throws IllegalArgumentException if a setting is not valid
+     */
+    public Issuer(
+            String name,
+            URI url,
+            String audience,
+            @Nullable String client,
+            String nameClaim,
+            String groupsClaim,
+            List<String> scopes,
+            @Nullable URI keysUrl,
+            @Nullable Path keysFile,
+            @Nullable Path caFile,
+            @Nullable Path tokenFile) {
+        this(
+                name,
+                url,
+                audience,
+                client,
+                nameClaim,
+                groupsClaim,
+                scopes,
+                keysUrl,
+                keysFile,
+                caFile,
+                tokenFile,
+                null,
+                null,
+                null);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.revtree.server;
 import io.revtree.server.login.Caller;
 import io.revtree.service.access.Identity;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,5 +41,15 @@ final class KnownCallers {
             }
         }
         return null;
+    }
+
+    /** Returns the caller of a token; null if no file has it. */
+    @Nullable
+    Caller withToken(String token) {
+        return files.stream()
+                .map(file -> file.withToken(token))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -12,6 +12,7 @@ import io.revtree.server.login.Caller;
 import io.revtree.server.login.CertificateLogin;
 import io.revtree.server.login.Login;
 import io.revtree.server.login.Logins;
+import io.revtree.server.login.SessionStore;
 import io.revtree.server.login.Sessions;
 import io.revtree.server.oidc.CodeFlow;
 import io.revtree.server.oidc.Issuers;
@@ -512,7 +513,7 @@ public final class RevtreeServer implements AutoCloseable {
             return this;
         }
 
-        /** Sets the clock for the tokens of issuers, and how long a request waits for an issuer. */
+        /** Sets the clock for sessions and the tokens of issuers, and how long a request waits for an issuer. */
         Builder issuerTime(InstantSource time, Duration patience) {
             issuerTime = time;
             issuerPatience = patience;
@@ -572,7 +573,13 @@ public final class RevtreeServer implements AutoCloseable {
             connector.addEventListener(new FirstRequestTimeout(connector.getScheduler(), firstRequestMillis));
             jetty.addConnector(connector);
 
-            Sessions sessions = new Sessions();
+            Sessions sessions = new Sessions(
+                    new SessionStore(root.sessionRefs(), issuerTime),
+                    token -> {
+                        Caller own = known.withToken(token);
+                        return own != null ? own : trusted.withToken(token);
+                    },
+                    trusted::resume);
             logins.addAll(0, List.of(sessions, trusted));
             Logins callers =
                     new Logins(logins.stream().map(trusted::reservingNames).toList());

@@ -6,13 +6,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The login of the page at an issuer, with the redirects and cookies that a browser would follow. */
 @Timeout(120)
@@ -61,6 +66,39 @@ class CodeFlowTest {
 
     private int status(String session) {
         return sso.read("Cookie", session).statusCode();
+    }
+
+    private CompletableFuture<Integer> statusAt(RevtreeServer server, String session) {
+        HttpRequest read = HttpRequest.newBuilder(URI.create(server.uri() + DEVICE))
+                .header("Cookie", session)
+                .build();
+        return network.client
+                .sendAsync(read, HttpResponse.BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode);
+    }
+
+    private static String logOf(Runnable action) {
+        PrintStream before = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, UTF_8));
+        try {
+            action.run();
+        } finally {
+            System.setErr(before);
+        }
+        return log.toString(UTF_8);
+    }
+
+    private String logOfRefusedLogin() {
+        return logOf(() -> assertFails(finish(authorize("/")), "/?login=refused"));
+    }
+
+    /** Puts the issuer in force with further settings of an access file. */
+    private void trust(Path folder, String settings) throws IOException {
+        String text = "issuers:\n  corp: {url: '%s', client: revtree-login, %s}\nrules: []\n"
+                .formatted(issuer.url(), settings);
+        sso.issuers = AccessFile.open(Files.writeString(folder.resolve("access.yaml"), text), network.root)
+                .issuers();
     }
 
     private static URI location(HttpResponse<String> redirect) {
@@ -233,6 +271,7 @@ class CodeFlowTest {
         issuer.advance(EXPIRY);
         assertThat(status(session)).isEqualTo(401);
 
+        issuer.logIn("ben", "netops");
         String ofBen = logIn();
         assertThat(status(ofBen)).isEqualTo(200);
         sso.issuers = List.of();
@@ -258,19 +297,132 @@ class CodeFlowTest {
 
     @Test
     void theAuditLogHasLoginsAndTheReasonsOfFailures() {
-        PrintStream before = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
         Return browser = authorize("/");
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
-            finish(browser);
-            finish(browser);
-        } finally {
-            System.setErr(before);
-        }
 
-        assertThat(log.toString(UTF_8))
+        assertThat(logOf(() -> {
+                    finish(browser);
+                    finish(browser);
+                }))
                 .containsSubsequence("\"login\"", "\"corp:anna\"", "\"issuer\"", "\"refusal\"", "invalid_grant")
                 .doesNotContain("code=", "eyJ");
+    }
+
+    @Test
+    void anAccountThatWouldHaveTwoNamesIsRefused(@TempDir Path folder) throws IOException {
+        issuer.editIdTokens(claims -> claims.put("sub", "00u1"));
+        assertThat(logOfRefusedLogin()).contains("corp:00u1", "corp:anna", "name-claim");
+
+        trust(folder, "audience: revtree, name-claim: preferred_username");
+        assertThat(status(logIn())).isEqualTo(200);
+
+        trust(folder, "audience: revtree-login");
+        assertThat(status(logIn())).isEqualTo(200);
+        assertThat(sso.read(issuer.token("anna", "netops")).statusCode()).isEqualTo(401);
+
+        sso.issuers = List.of(sso.issuers.get(0), new Issuer("api", issuer.url(), "revtree", null));
+        assertThat(logOfRefusedLogin()).contains("corp:00u1", "api:anna");
+
+        trust(folder, "audience: only-for-the-shell, shell-client: revtree-shell");
+        assertThat(logOfRefusedLogin()).contains("corp:00u1", "corp:anna");
+    }
+
+    @Test
+    void twoClientsNeedANameThatIsTheSameForBoth(@TempDir Path folder) throws IOException {
+        issuer.editAnswers(TestIssuer.DISCOVERY, json -> json.put("subject_types_supported", List.of("pairwise")));
+        assertThat(status(logIn())).isEqualTo(200);
+
+        trust(folder, "audience: revtree-shell, shell-client: revtree-shell");
+        assertThat(logOfRefusedLogin()).contains("another sub for each client");
+
+        trust(folder, "audience: revtree-shell, shell-client: revtree-shell, name-claim: preferred_username");
+        assertThat(status(logIn())).isEqualTo(200);
+    }
+
+    @Test
+    void aConfidentialClientSendsItsSecretInTheFormOrElseInTheHeader(@TempDir Path folder) throws IOException {
+        issuer.refuseGrants(form -> "s3+cret".equals(form.get("client_secret")) ? "" : "invalid_request");
+        Path secret = Files.writeString(folder.resolve("secret"), "outdated");
+        trust(folder, "audience: revtree, client-secret-file: secret");
+        assertThat(logOfRefusedLogin())
+                .contains("invalid_request", "See rule 7.")
+                .doesNotContain("outdated");
+
+        Files.writeString(secret, "s3+cret\n");
+        String session = logIn();
+        String basic = "Basic " + Base64.getEncoder().encodeToString("revtree-login:s3%2Bcret".getBytes(UTF_8));
+        issuer.refuseGrants(form -> basic.equals(form.get("Authorization")) ? "" : "invalid_client");
+        issuer.advance(EXPIRY);
+
+        assertThat(status(session)).isEqualTo(200);
+        assertThat(network.get("/login/issuers").body()).doesNotContain("cret");
+    }
+
+    @Test
+    void aRefreshRepeatsTheScopesUnlessTheIssuerHasGrantedFewer() {
+        String session = logIn();
+        issuer.refuseGrants(form -> "openid profile".equals(form.get("scope")) ? "" : "invalid_request");
+        issuer.advance(EXPIRY);
+        assertThat(status(session)).isEqualTo(200);
+
+        issuer.refuseGrants(form -> form.containsKey("scope") ? "invalid_scope" : "");
+        issuer.advance(EXPIRY);
+        assertThat(status(session)).isEqualTo(200);
+    }
+
+    @Test
+    void aRefreshThatIsRefusedForItsFormLeavesTheSessionToItsToken() {
+        String session = logIn();
+        issuer.refuseGrants(form -> "invalid_request");
+        issuer.advance(TestIssuer.LIFETIME.dividedBy(2));
+        assertThat(status(session)).isEqualTo(200);
+        issuer.advance(TestIssuer.LIFETIME.dividedBy(2));
+
+        while (issuer.requests(TestIssuer.TOKEN) < 3) { // a further refresh begins only after the end of the first
+            assertThat(status(session)).isEqualTo(200);
+        }
+        issuer.advance(EXPIRY);
+        assertThat(status(session)).isEqualTo(401);
+    }
+
+    @Test
+    void anIssuerThatNeverVerifiesAddressesNeedsAnotherNameClaim(@TempDir Path folder) throws IOException {
+        trust(folder, "audience: revtree, name-claim: email");
+        issuer.editIdTokens(claims -> claims.put("email", "anna@corp.example"));
+
+        assertThat(logOfRefusedLogin())
+                .contains("no claim email_verified", "name-claim")
+                .doesNotContain("verify it");
+    }
+
+    @Test
+    void serversShareASessionAndUseEachRefreshTokenOnce() throws IOException {
+        String session = logIn();
+        try (RevtreeServer other = sso.another()) {
+            assertThat(statusAt(other, session).join()).isEqualTo(200);
+            for (int round = 1; round <= 4; round++) {
+                issuer.advance(EXPIRY);
+                assertThat(List.of(statusAt(other, session), statusAt(network.server, session)))
+                        .map(CompletableFuture::join)
+                        .containsOnly(200);
+                assertThat(issuer.requests(TestIssuer.TOKEN)).isEqualTo(1 + round);
+            }
+        }
+        issuer.advance(EXPIRY);
+        try (RevtreeServer restarted = sso.another()) {
+            assertThat(statusAt(restarted, session).join()).isEqualTo(200);
+
+            network.send("DELETE", "/v1/login", "", "", "Cookie", session, "Revtree-Page", "1");
+            assertThat(statusAt(restarted, session).join()).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void aSessionIsNotResumedWithOtherSettings(@TempDir Path folder) throws IOException {
+        String session = logIn();
+        trust(folder, "audience: revtree, name-claim: preferred_username");
+
+        try (RevtreeServer restarted = sso.another()) {
+            assertThat(statusAt(restarted, session).join()).isEqualTo(401);
+        }
     }
 }

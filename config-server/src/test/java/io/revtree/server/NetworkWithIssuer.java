@@ -39,10 +39,19 @@ final class NetworkWithIssuer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         issuers = List.of(issuer.named("corp"));
-        network = new ServedNetwork(builder -> settings.apply(builder.issuers(() -> issuers)
+        network = new ServedNetwork(builder -> settings.apply(trusting(builder)));
+    }
+
+    /** Starts a further server with the same store and issuers. */
+    RevtreeServer another() throws IOException {
+        return trusting(RevtreeServer.builder(network.root).stopIdleMillis(1)).start();
+    }
+
+    private RevtreeServer.Builder trusting(RevtreeServer.Builder builder) {
+        return builder.issuers(() -> issuers)
                 .access(this::grants)
                 .issuerTime(issuer::now, Duration.ofMinutes(1))
-                .beatMillis(20)));
+                .beatMillis(20);
     }
 
     private List<Grant> grants(Identity caller) {

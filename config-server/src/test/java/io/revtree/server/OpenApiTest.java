@@ -11,6 +11,7 @@ import io.revtree.examples.access.Device;
 import io.revtree.ledger.Ledgers;
 import io.revtree.server.http.Route;
 import io.revtree.server.login.AuditLog;
+import io.revtree.server.login.SessionStore;
 import io.revtree.server.login.Sessions;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
@@ -31,6 +32,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -191,8 +193,10 @@ class OpenApiTest {
 
     /** Returns the routes of a server with metrics. */
     static Routes routes(io.revtree.ConfigRoot root) {
+        Sessions sessions = new Sessions(
+                new SessionStore(root.sessionRefs(), InstantSource.system()), token -> null, (record, content) -> null);
         return new Routes(
-                new LoginResource(new Sessions(), new AuditLog(false, event -> {})),
+                new LoginResource(sessions, new AuditLog(false, event -> {})),
                 new WatchResource(new RootService(root, false), new io.revtree.server.watch.Watches()),
                 new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
                 () -> "");

@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class TestIssuer implements AutoCloseable {
 
     public static final String AUDIENCE = "revtree";
     public static final String CLIENT = "revtree-login";
+    public static final String SHELL_CLIENT = "revtree-shell";
     public static final Duration LIFETIME = Duration.ofMinutes(5);
 
     public static final String DISCOVERY = "/.well-known/openid-configuration";
@@ -68,6 +70,7 @@ public final class TestIssuer implements AutoCloseable {
     private final Map<String, Integer> requests = new HashMap<>();
     private final Map<String, Consumer<Map<String, Object>>> edits = new HashMap<>();
     private Consumer<Map<String, Object>> idTokenEdit = claims -> {};
+    private Function<Map<String, String>, String> objection = form -> "";
     private Duration ahead = Duration.ZERO;
     private @Nullable String user;
     private @Nullable String demandedToken;
@@ -243,6 +246,11 @@ public final class TestIssuer implements AutoCloseable {
         idTokenEdit = edit;
     }
 
+    /** Sets the error for a request for tokens; empty for none. The form also has the header {@code Authorization}. */
+    public synchronized void refuseGrants(Function<Map<String, String>, String> error) {
+        objection = error;
+    }
+
     /** Returns how many requests for a path have arrived. */
     public synchronized int requests(String path) {
         return requests.getOrDefault(path, 0);
@@ -316,7 +324,7 @@ public final class TestIssuer implements AutoCloseable {
         if (path.equals(KEYS)) {
             return new Answer(200, new JWKSet(keys).toJSONObject());
         }
-        if (!CLIENT.equals(form.get("client_id"))) {
+        if (!List.of(CLIENT, SHELL_CLIENT).contains(form.getOrDefault("client_id", ""))) {
             return error("invalid_client");
         }
         return switch (path) {
@@ -326,7 +334,21 @@ public final class TestIssuer implements AutoCloseable {
                 refreshTokens.remove(form.get("token"));
                 yield new Answer(200, Map.of());
             }
-            case TOKEN -> grant(form);
+            case TOKEN -> {
+                form.put(
+                        "Authorization",
+                        String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+                String error = objection.apply(form);
+                yield error.isEmpty()
+                        ? grant(form)
+                        : new Answer(
+                                400,
+                                Map.of(
+                                        "error",
+                                        error,
+                                        "error_description",
+                                        "See rule 7.\r\n" + form.getOrDefault("client_secret", "")));
+            }
             default -> new Answer(404, Map.of());
         };
     }
@@ -373,12 +395,12 @@ public final class TestIssuer implements AutoCloseable {
                 return code != null
                                 && Objects.equals(code.request.get("redirect_uri"), form.get("redirect_uri"))
                                 && challenge(form).equals(code.request.get("code_challenge"))
-                        ? tokens(code.user, code.request.get("nonce"))
+                        ? tokens(form, code.user, code.request.get("nonce"))
                         : error("invalid_grant");
             }
             case "refresh_token" -> {
                 String subject = refreshTokens.remove(form.get("refresh_token"));
-                return subject == null ? error("invalid_grant") : tokens(subject, null);
+                return subject == null ? error("invalid_grant") : tokens(form, subject, null);
             }
             case "urn:ietf:params:oauth:grant-type:device_code" -> {
                 return pollDevice(form);
@@ -405,13 +427,13 @@ public final class TestIssuer implements AutoCloseable {
             return error(deniesDevices ? "access_denied" : "authorization_pending");
         }
         devices.remove(form.get("device_code"));
-        return tokens(user, null);
+        return tokens(form, user, null);
     }
 
-    private Answer tokens(String subject, @Nullable String nonce) {
+    private Answer tokens(Map<String, String> form, String subject, @Nullable String nonce) {
         String[] memberOf = groups.getOrDefault(subject, List.of()).toArray(String[]::new);
         Map<String, Object> id = claims(subject, memberOf);
-        id.put("aud", CLIENT);
+        id.put("aud", form.getOrDefault("client_id", ""));
         if (nonce != null) {
             id.put("nonce", nonce);
         }

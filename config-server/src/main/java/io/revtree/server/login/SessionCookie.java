@@ -21,9 +21,13 @@ public final class SessionCookie {
 
     private SessionCookie() {}
 
-    /** Returns the values of the session cookies in a request, whichever server has set them. */
+    /** Returns the values of the newest session cookies in a request, whichever server has set them. */
     static List<String> values(Request request) {
-        return all(request).stream().map(HttpCookie::getValue).toList();
+        List<HttpCookie> all = all(request);
+        return all.stream()
+                .skip(Math.max(0, all.size() - OTHERS_MAX - 1))
+                .map(HttpCookie::getValue)
+                .toList();
     }
 
     /** Sets the cookie of this server. */
@@ -43,6 +47,15 @@ public final class SessionCookie {
     /** Removes the cookie of this server. */
     public static void remove(Request request, Response response) {
         add(name(request) + "=; Max-Age=0", request, response);
+    }
+
+    /** Removes the cookie with a value, if another server has set it. */
+    static void removeIfOfOtherServer(String value, Request request, Response response) {
+        all(request).stream()
+                .filter(cookie ->
+                        cookie.getValue().equals(value) && !cookie.getName().equals(name(request)))
+                .findFirst()
+                .ifPresent(cookie -> add(cookie.getName() + "=; Max-Age=0", request, response));
     }
 
     private static List<HttpCookie> all(Request request) {

@@ -50,7 +50,11 @@ final class Claims {
         }
         if (issuer.nameClaim().equals("email") && !List.of("true").equals(claims.get("email_verified"))) {
             throw SignedToken.refusal(
-                    "has an email address that is not verified; verify it at the issuer " + issuer.name());
+                    claims.containsKey("email_verified")
+                            ? "has an email address that is not verified; verify it at the issuer " + issuer.name()
+                            : "has no claim email_verified, so its email address is not verified; let the issuer "
+                                    + issuer.name()
+                                    + " add that claim, or choose another name-claim, such as oid for Entra ID");
         }
         return names.get(0);
     }

@@ -59,7 +59,14 @@ public record CodeFlow(Issuers issuers, Sessions sessions, AuditLog audit) {
             if (settings.client() != null) {
                 out.beginObject().name("name").value(settings.name());
                 out.name("url").value(settings.url().toString());
-                out.name("client").value(settings.client());
+                String shell = Objects.requireNonNullElse(settings.shellClient(), settings.client());
+                out.name("client").value(shell);
+                if (settings.shellClientPublicSecret() != null) {
+                    out.name("client_secret").value(settings.shellClientPublicSecret());
+                }
+                if (shell.equals(settings.audience())) {
+                    out.name("takes_id_token").value(true);
+                }
                 out.name("scopes").beginArray();
                 for (String scope : settings.scopes()) {
                     out.value(scope);
@@ -127,10 +134,16 @@ public record CodeFlow(Issuers issuers, Sessions sessions, AuditLog audit) {
         if (code == null) {
             String error = IssuerHttp.errorCode(parameters.text("error"));
             String failure = error.equals("access_denied") ? "denied" : "refused";
-            return refuse(request, flow.next(), failure, "the issuer " + name + " gives no code: " + error);
+            return refuse(
+                    request,
+                    flow.next(),
+                    failure,
+                    "the issuer " + name + " gives no code: " + error
+                            + IssuerHttp.description(parameters.text("error_description")));
         }
         try {
-            logIn(IssuerSession.begin(issuer, client, code, redirectUri(flow, request), flow), request, response);
+            PageClient page = new PageClient(issuer, issuers);
+            logIn(page, page.redeem(code, redirectUri(flow, request), flow), request, response);
             return redirect("../.." + flow.next());
         } catch (Refusal e) {
             String failure = e.reason() == Refusal.Reason.BUSY ? "away" : "refused";
@@ -138,14 +151,11 @@ public record CodeFlow(Issuers issuers, Sessions sessions, AuditLog audit) {
         }
     }
 
-    private void logIn(IssuerSession session, Request request, Response response) {
-        Caller caller = session.caller();
-        if (caller == null) {
-            throw SignedToken.refusal("has ended during the login; log in again");
-        }
-        sessions.end(request);
-        SessionCookie.set(sessions.begin(caller.identity().issuer(), session), request, response);
-        audit.login(request, caller, AuditLog.Proof.ISSUER);
+    private void logIn(PageClient client, PageClient.Granted granted, Request request, Response response) {
+        TrustedIssuer.Token token = client.verify(granted);
+        sessions.end(request, response);
+        SessionCookie.set(IssuerSession.begin(client, granted, token, sessions), request, response);
+        audit.login(request, new Caller(token.identity(), token::holds), AuditLog.Proof.ISSUER);
     }
 
     private Reply refuse(Request request, String next, String failure, String reason) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.revtree.server.Issuer;
-import io.revtree.server.transport.Refusal;
+import io.revtree.service.net.HttpsProxy;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreUrl;
 import io.revtree.store.TlsSettings;
@@ -18,6 +18,9 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,10 +37,25 @@ record IssuerHttp(Issuer issuer) {
 
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int BYTES_MAX = 1 << 20;
+    private static final int DESCRIPTION_CHARS_MAX = 300;
+    private static final List<String> CREDENTIALS = List.of("code", "code_verifier", "refresh_token", "client_secret");
     private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,64}");
     private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]+");
 
     private record Answer(int status, String text) {}
+
+    /** Thrown when the token endpoint refuses a form. The message is for logs, and has no credential. */
+    static final class GrantRefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** The error code of OAuth, such as {@code invalid_grant}. */
+        final String code;
+
+        GrantRefusedException(String code, String message) {
+            super(message);
+            this.code = code;
+        }
+    }
 
     /**
      * Returns the JSON object at an address.
@@ -45,23 +63,46 @@ record IssuerHttp(Issuer issuer) {
      * @throws IssuerFault if there is none
      */
     Map<String, Object> get(URI address) {
-        return json(address, exchange(address, null));
+        return json(address, exchange(address, null, ownToken(address)));
     }
 
     /**
-     * Sends a form to the token endpoint, and returns the JSON object of the answer.
+     * Sends a form to the token endpoint in the name of the client, and returns the JSON object of the answer.
      *
-     * @throws Refusal if the issuer refuses the form
+     * @throws GrantRefusedException if the issuer refuses the form
      * @throws IssuerFault if it gives no proper answer
      */
     Map<String, Object> post(URI address, Map<String, String> form) {
-        Answer answer = exchange(address, form);
-        if (answer.status == 400 || answer.status == 401) {
-            throw new Refusal(
-                    Refusal.Reason.UNAUTHENTICATED,
-                    "the issuer " + issuer.name() + " gives no token: " + errorIn(answer));
+        Path secretFile = issuer.clientSecretFile();
+        if (secretFile == null) {
+            return tokens(address, exchange(address, form, null), form);
         }
-        return json(address, answer);
+        String secret = text(secretFile).replace("\uFEFF", "").strip();
+        Map<String, String> withSecret = new HashMap<>(form);
+        withSecret.put("client_secret", secret);
+        Answer answer = exchange(address, withSecret, null);
+        if (answer.status == 401 || "invalid_client".equals(membersOf(answer).get("error"))) {
+            // Some issuers bind a client to one of the two methods, and discovery does not tell which.
+            String pair =
+                    URLEncoder.encode(String.valueOf(issuer.client()), UTF_8) + ":" + URLEncoder.encode(secret, UTF_8);
+            answer = exchange(address, form, "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
+        }
+        return tokens(address, answer, withSecret);
+    }
+
+    private Map<String, Object> tokens(URI address, Answer answer, Map<String, String> sent) {
+        Map<String, Object> members = membersOf(answer);
+        if (answer.status != 400 && answer.status != 401 && !(answer.status == 403 && members.containsKey("error"))) {
+            return json(address, answer);
+        }
+        String code = members.isEmpty() ? "the status " + answer.status : errorCode(members.get("error"));
+        String words = Objects.toString(members.get("error_description"), "");
+        for (String field : CREDENTIALS) {
+            String credential = sent.getOrDefault(field, "");
+            words = credential.isEmpty() ? words : words.replace(credential, "***");
+        }
+        throw new GrantRefusedException(
+                code, "the issuer " + issuer.name() + " gives no token: " + code + description(words));
     }
 
     /** Returns the JSON object in a file. */
@@ -81,22 +122,29 @@ record IssuerHttp(Issuer issuer) {
         return given instanceof String code && ERROR_CODE.matcher(code).matches() ? code : "an unknown error";
     }
 
-    private static String errorIn(Answer answer) {
+    /** Returns the description of an error as it may follow the code in a log. */
+    static String description(@Nullable String given) {
+        String line = given == null ? "" : given.replaceAll("[^!-~]+", " ").strip();
+        return line.isEmpty() ? "" : " (" + line.substring(0, Math.min(line.length(), DESCRIPTION_CHARS_MAX)) + ")";
+    }
+
+    private static Map<String, Object> membersOf(Answer answer) {
         try {
-            return errorCode(JSONObjectUtils.parse(answer.text).get("error"));
+            return Objects.requireNonNullElse(JSONObjectUtils.parse(answer.text), Map.of());
         } catch (ParseException e) {
-            return "the status " + answer.status;
+            return Map.of();
         }
     }
 
-    private Answer exchange(URI address, @Nullable Map<String, String> form) {
+    private Answer exchange(URI address, @Nullable Map<String, String> form, @Nullable String authorization) {
         try {
-            HttpURLConnection connection = open(address);
+            HttpURLConnection connection =
+                    HttpsProxy.ofProcess().connect(address, opened -> prepare(opened, form != null, authorization));
             try {
-                if (form == null) {
-                    authorize(connection, address);
-                } else {
-                    send(connection, encode(form).getBytes(UTF_8));
+                if (form != null) {
+                    try (OutputStream out = connection.getOutputStream()) {
+                        out.write(encode(form).getBytes(UTF_8));
+                    }
                 }
                 int status = connection.getResponseCode();
                 try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
@@ -110,8 +158,16 @@ record IssuerHttp(Issuer issuer) {
         }
     }
 
-    private HttpURLConnection open(URI address) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
+    private void prepare(HttpURLConnection connection, boolean hasForm, @Nullable String authorization)
+            throws IOException {
+        if (hasForm) {
+            connection.setRequestMethod("POST");
+            connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
+            connection.setDoOutput(true);
+        }
+        if (authorization != null) {
+            connection.setRequestProperty("Authorization", authorization);
+        }
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
         connection.setInstanceFollowRedirects(false);
@@ -122,33 +178,24 @@ record IssuerHttp(Issuer issuer) {
             StoreUrl files = StoreUrl.parse("https://localhost?ca=" + StoreUrl.encode(authorities.toString()));
             tls.setSSLSocketFactory(TlsSettings.of(files).context().getSocketFactory());
         }
-        return connection;
     }
 
-    /** Adds the server's own token for the hosts that the settings name. A discovery document cannot send it elsewhere. */
-    private void authorize(HttpURLConnection connection, URI address) {
+    /** Returns the server's own token for the hosts that the settings name. A discovery document cannot send it elsewhere. */
+    private @Nullable String ownToken(URI address) {
         Path file = issuer.tokenFile();
         if (file != null && (isSameOrigin(address, issuer.url()) || address.equals(issuer.keysUrl()))) {
             String token = text(file).strip();
             if (!BEARER_TOKEN.matcher(token).matches()) { // the JDK's complaint would quote it
                 throw new IssuerFault(file + " does not contain one token");
             }
-            connection.setRequestProperty("Authorization", "Bearer " + token);
+            return "Bearer " + token;
         }
+        return null;
     }
 
     private static boolean isSameOrigin(URI one, URI other) {
         return Objects.equals(one.getScheme(), other.getScheme())
                 && Objects.equals(one.getRawAuthority(), other.getRawAuthority());
-    }
-
-    private static void send(HttpURLConnection connection, byte[] body) throws IOException {
-        connection.setRequestMethod("POST");
-        connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-        connection.setDoOutput(true);
-        try (OutputStream out = connection.getOutputStream()) {
-            out.write(body);
-        }
     }
 
     private static String text(Path file) {

@@ -3,6 +3,8 @@ package io.revtree.server.oidc;
 import io.revtree.server.Issuer;
 import io.revtree.server.login.Caller;
 import io.revtree.server.login.Login;
+import io.revtree.server.login.SessionRecord;
+import io.revtree.server.login.Sessions;
 import io.revtree.server.oidc.TrustedIssuer.Token;
 import io.revtree.server.transport.Refusal;
 import io.revtree.service.access.Identity;
@@ -52,7 +54,11 @@ public final class Issuers implements Login {
     @Override
     public @Nullable Caller caller(Request request) {
         String text = Login.token(request);
-        if (text == null || !SignedToken.isMeant(text) || byName().isEmpty()) {
+        return text == null ? null : caller(text);
+    }
+
+    private @Nullable Caller caller(String text) {
+        if (!SignedToken.isMeant(text) || byName().isEmpty()) {
             return null;
         }
         Token token;
@@ -64,6 +70,23 @@ public final class Issuers implements Login {
             remember(text, token);
         }
         return new Caller(token.identity(), token::holds);
+    }
+
+    /** Returns the caller of a bearer token; null if it cannot be verified. */
+    public @Nullable Caller withToken(String text) {
+        try {
+            return caller(text);
+        } catch (Refusal e) {
+            return null;
+        }
+    }
+
+    /** Returns the session that an issuer has begun at any server; null if this one does not have that issuer with those settings. */
+    public Sessions.@Nullable Session resume(SessionRecord record, Map<String, String> content) {
+        TrustedIssuer issuer = named(content.getOrDefault(Sessions.ISSUER, ""));
+        return issuer != null && SessionTokens.areFor(issuer.settings(), content)
+                ? new IssuerSession(new PageClient(issuer, this), record, SessionTokens.of(content))
+                : null;
     }
 
     /** Returns a login that refuses the callers of another one whose names could be those of an issuer's users. */

@@ -12,6 +12,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -31,8 +32,12 @@ final class TrustedIssuer {
     /** Calls for browsers, apart from those for keys: anybody can begin one. */
     private final IssuerCalls grants;
 
-    /** The addresses for the code flow. */
-    record Endpoints(URI authorization, URI token) {}
+    /**
+     * The addresses for the code flow.
+     *
+     * @param isPairwise whether a user has another {@code sub} for each client
+     */
+    record Endpoints(URI authorization, URI token, boolean isPairwise) {}
 
     /** A token that was valid when it was verified. */
     record Token(TrustedIssuer issuer, Identity identity, Instant expiry, JWK key) {
@@ -138,7 +143,7 @@ final class TrustedIssuer {
         return key;
     }
 
-    private boolean hasExpired(Instant expiry) {
+    boolean hasExpired(Instant expiry) {
         return !now().minus(SKEW).isBefore(expiry);
     }
 
@@ -157,6 +162,9 @@ final class TrustedIssuer {
 
     private static Endpoints fetchEndpoints(IssuerHttp http) {
         Discovery discovery = Discovery.fetch(http);
-        return new Endpoints(discovery.endpoint("authorization_endpoint"), discovery.endpoint("token_endpoint"));
+        return new Endpoints(
+                discovery.endpoint("authorization_endpoint"),
+                discovery.endpoint("token_endpoint"),
+                List.of("pairwise").equals(discovery.members().get("subject_types_supported")));
     }
 }

@@ -22,6 +22,9 @@ final class IssuerReader {
             "url",
             "audience",
             "client",
+            "client-secret-file",
+            "shell-client",
+            "shell-client-public-secret",
             "name-claim",
             "groups-claim",
             "scopes",
@@ -68,6 +71,9 @@ final class IssuerReader {
         Path keysFile = Value.optional(keys.get("keys-file"), path);
         Path caFile = Value.optional(keys.get("ca-file"), path);
         Path tokenFile = Value.optional(keys.get("token-file"), path);
+        Path secretFile = Value.optional(keys.get("client-secret-file"), path);
+        String shellClient = Value.optional(keys.get("shell-client"), text -> text);
+        String shellSecret = Value.optional(keys.get("shell-client-public-secret"), text -> text);
         if (value.problems().reports() > before) {
             return;
         }
@@ -83,7 +89,10 @@ final class IssuerReader {
                     keysUrl,
                     keysFile,
                     caFile,
-                    tokenFile);
+                    tokenFile,
+                    secretFile,
+                    shellClient,
+                    shellSecret);
             issuers.stream()
                     .filter(other -> other.url().equals(url) && other.audience().equals(audience))
                     .forEach(other -> value.refuse(value.name() + " has the url and the audience of " + other.name()

@@ -8,6 +8,7 @@ import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
 import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.Caller;
+import io.revtree.server.login.Login;
 import io.revtree.server.login.SessionCookie;
 import io.revtree.server.login.Sessions;
 import org.eclipse.jetty.server.Request;
@@ -64,7 +65,7 @@ public final class LoginResource {
     Answer.Direct end(Call call) {
         call.parameters().refuseOthers();
         return (response, callback) -> {
-            sessions.end(call.request());
+            sessions.end(call.request(), response);
             SessionCookie.remove(call.request(), response);
             response.setStatus(204);
             callback.succeeded();
@@ -72,8 +73,9 @@ public final class LoginResource {
     }
 
     private void begin(Caller caller, AuditLog.Proof proof, Request request, Response response) {
-        sessions.end(request);
-        SessionCookie.set(sessions.begin(caller), request, response);
+        String token = proof == AuditLog.Proof.LINK || caller.isAnonymous() ? null : Login.token(request);
+        sessions.end(request, response);
+        SessionCookie.set(sessions.begin(caller, token), request, response);
         audit.login(request, caller, proof);
     }
 }

@@ -31,6 +31,9 @@ public final class ServerResource {
             if (issuer != null) {
                 out.name("issuer").value(issuer);
             }
+            if (permit.warning() != null) {
+                out.name("warning").value(permit.warning());
+            }
             out.name("has_policy").value(permit.hasPolicy());
             out.name("has_rules").value(permit.isByRules());
             out.name("has_rights").value(permit.readable() != Region.NONE);
