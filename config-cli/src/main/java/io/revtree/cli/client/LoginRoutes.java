@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.revtree.store.InvalidStoreUrlException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of a server that a login needs. They work for a caller without rights too. Thread-safe. */
 public final class LoginRoutes {
@@ -15,16 +16,26 @@ public final class LoginRoutes {
      * @param url its URL, as its tokens have it
      * @param client the id of the public client there
      * @param scopes the scopes to ask for
+     * @param secret the secret that the issuer demands even of this client; null for none
+     * @param takesIdToken whether the server's audience is the client, as in an ID token
      */
-    public record Offer(String name, String url, String client, List<String> scopes) {}
+    public record Offer(
+            String name,
+            String url,
+            String client,
+            List<String> scopes,
+            @Nullable String secret,
+            boolean takesIdToken) {}
 
     /**
      * The owner of a token, as the server sees it.
      *
      * @param name the author of its commits
      * @param hasRights whether a rule grants it anything
+     * @param warning the reason for which it may have too few rights; null if none is known
      */
-    public record Caller(String name, boolean hasRights) {}
+    public record Caller(
+            String name, boolean hasRights, @Nullable String warning) {}
 
     private final ServerUrl address;
 
@@ -57,7 +68,9 @@ public final class LoginRoutes {
                 Answers.text(issuer, "name"),
                 Answers.text(issuer, "url"),
                 Answers.text(issuer, "client"),
-                list(issuer, "scopes").stream().map(JsonElement::getAsString).toList());
+                list(issuer, "scopes").stream().map(JsonElement::getAsString).toList(),
+                issuer.has("client_secret") ? Answers.text(issuer, "client_secret") : null,
+                issuer.has("takes_id_token") && issuer.get("takes_id_token").getAsBoolean());
     }
 
     private static List<JsonElement> list(JsonObject object, String name) {
@@ -65,14 +78,15 @@ public final class LoginRoutes {
     }
 
     /** Asks the server for the owner of a token. */
-    public Caller caller(String token) {
-        return connection(() -> token)
+    public Caller caller(Credentials token) {
+        return connection(token)
                 .json(
                         ApiRequest.get("/v1/caller"),
                         caller -> new Caller(
                                 Answers.text(caller, "name"),
                                 !caller.has("has_rights")
-                                        || caller.get("has_rights").getAsBoolean()));
+                                        || caller.get("has_rights").getAsBoolean(),
+                                caller.has("warning") ? Answers.text(caller, "warning") : null));
     }
 
     private Connection connection(Credentials credentials) {

@@ -7,6 +7,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.revtree.cli.terminal.Text;
 import io.revtree.server.Issuer;
+import io.revtree.service.net.HttpsProxy;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.StoreUrl;
@@ -19,6 +20,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -32,8 +34,15 @@ import org.jspecify.annotations.Nullable;
  * @param url the URL of the issuer
  * @param id the id of the client there
  * @param caFile the file with the authority of the issuer's certificate; null for those that the JVM trusts
+ * @param secret the secret that the issuer demands even of a public client; null for none
+ * @param takesIdToken whether the server's audience is this client, so that an ID token can stand in for an access token
  */
-public record IssuerClient(String url, String id, @Nullable String caFile) {
+public record IssuerClient(
+        String url,
+        String id,
+        @Nullable String caFile,
+        @Nullable String secret,
+        boolean takesIdToken) {
 
     private static final int CONNECT_MILLIS = 5_000;
     private static final int READ_MILLIS = 30_000;
@@ -48,10 +57,17 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
         private static final long serialVersionUID = 1L;
 
         private final String code;
+        private final String problem;
 
-        RefusedException(String message, String code) {
-            super(message);
+        RefusedException(String problem, String remedy, String code) {
+            super(problem + "; " + remedy);
+            this.problem = problem;
             this.code = code;
+        }
+
+        /** Returns the message without its remedy. */
+        String problem() {
+            return problem;
         }
 
         /** Returns the code of the error, such as {@code invalid_grant}. */
@@ -108,7 +124,10 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
                 endpoint,
                 form.entrySet().stream()
                         .map(field -> "&" + field.getKey() + "=" + encoded(field.getValue()))
-                        .collect(Collectors.joining("", "client_id=" + encoded(id), "")));
+                        .collect(Collectors.joining(
+                                "",
+                                "client_id=" + encoded(id),
+                                secret == null ? "" : "&client_secret=" + encoded(secret))));
     }
 
     private static String encoded(String text) {
@@ -117,10 +136,10 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
 
     private IssuerAnswer send(URI endpoint, @Nullable String form) {
         try {
-            HttpURLConnection http = open(endpoint);
+            HttpURLConnection http = HttpsProxy.ofProcess()
+                    .connect(address(endpoint.toString()), opened -> prepare(opened, form != null));
             try {
                 if (form != null) {
-                    http.setDoOutput(true);
                     try (OutputStream out = http.getOutputStream()) {
                         out.write(form.getBytes(UTF_8));
                     }
@@ -132,15 +151,15 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
         } catch (IOException e) {
             String remedy = e instanceof SSLException
                     ? "name its authority with revtree login --issuer-ca FILE"
-                    : "try again later";
+                    : "try again later, or check HTTPS_PROXY if this network has a proxy";
             throw new StoreUnavailableException(
                     label() + " cannot be reached (" + quote(Text.reason(e)) + "); " + remedy, e);
         }
     }
 
-    private HttpURLConnection open(URI endpoint) throws IOException {
-        HttpURLConnection http =
-                (HttpURLConnection) address(endpoint.toString()).toURL().openConnection();
+    private void prepare(HttpURLConnection http, boolean hasForm) throws IOException {
+        http.setRequestMethod(hasForm ? "POST" : "GET");
+        http.setDoOutput(hasForm);
         if (caFile != null && http instanceof HttpsURLConnection secure) {
             TlsSettings tls = TlsSettings.of(StoreUrl.parse("https://issuer?ca=" + encoded(caFile)));
             secure.setSSLSocketFactory(tls.context().getSocketFactory());
@@ -149,7 +168,6 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
         http.setReadTimeout(READ_MILLIS);
         http.setInstanceFollowRedirects(false);
         http.setRequestProperty("Accept", "application/json");
-        return http;
     }
 
     private IssuerAnswer receive(HttpURLConnection http) throws IOException {
@@ -164,8 +182,11 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
             String words = answer.text("error")
                     + (answer.has("error_description") ? ": " + answer.text("error_description") : "");
             throw new RefusedException(
-                    label() + " refuses (" + quote(words) + "); check the settings of the client " + quote(id)
-                            + " there",
+                    label() + " refuses (" + quote(words) + ")",
+                    "check the settings of the client " + quote(id) + " there"
+                            + (words.matches("(?s).*(invalid_client|unauthorized_client|client_secret).*")
+                                    ? ", or name a public one as shell-client in the server's access file"
+                                    : ""),
                     answer.text("error"));
         }
         if (status == 429) {
@@ -195,21 +216,46 @@ public record IssuerClient(String url, String id, @Nullable String caFile) {
      */
     public Tokens tokens(URI endpoint, Map<String, String> grant, Instant now) {
         IssuerAnswer answer = post(endpoint, grant);
-        String access = answer.text("access_token");
-        if (!GivenToken.TOKEN.matcher(access).matches()) {
-            throw answer.wrong("access_token");
+        boolean usesIdToken = takesIdToken && !isForServer(answer.text("access_token"));
+        String member = usesIdToken ? "id_token" : "access_token";
+        if (usesIdToken && !answer.has(member)) {
+            throw new RefusedException(label() + " gives no ID token", "allow its client the scope openid", "");
         }
-        long seconds = answer.seconds("expires_in", 0);
+        String access = answer.text(member);
+        if (!GivenToken.TOKEN.matcher(access).matches()) {
+            throw answer.wrong(member);
+        }
+        TokenClaims ofIdToken = usesIdToken ? TokenClaims.of(access) : null;
+        long seconds = ofIdToken != null ? ofIdToken.lifetimeSeconds() : answer.seconds("expires_in", 0);
         return new Tokens(
                 access,
                 seconds > 0 ? now.plusSeconds(seconds - Math.min(MARGIN_SECONDS, seconds / 2)) : null,
                 answer.textOrNull("refresh_token"));
     }
 
-    /** Returns new tokens for a refresh token, which stays in use unless the issuer replaces it. */
-    Tokens refresh(URI endpoint, String refresh, Instant now) {
-        Tokens next = tokens(endpoint, Map.of("grant_type", "refresh_token", "refresh_token", refresh), now);
-        return new Tokens(next.access(), next.expiry(), Objects.requireNonNullElse(next.refresh(), refresh));
+    private boolean isForServer(String access) {
+        TokenClaims claims = TokenClaims.of(access);
+        return claims != null && claims.has("iss", url) && claims.has("aud", id);
+    }
+
+    /**
+     * Returns new tokens for a refresh token, which stays in use unless the issuer replaces it. Some issuers need the scopes again,
+     * and others refuse those that they did not grant.
+     */
+    Tokens refresh(URI endpoint, String refresh, @Nullable String scope, Instant now) {
+        Map<String, String> grant = new HashMap<>(Map.of("grant_type", "refresh_token", "refresh_token", refresh));
+        if (scope != null) {
+            grant.put("scope", scope);
+        }
+        try {
+            Tokens next = tokens(endpoint, grant, now);
+            return new Tokens(next.access(), next.expiry(), Objects.requireNonNullElse(next.refresh(), refresh));
+        } catch (RefusedException e) {
+            if (scope == null || !e.code.equals("invalid_scope")) {
+                throw e;
+            }
+            return refresh(endpoint, refresh, null, now);
+        }
     }
 
     /** Makes a refresh token worthless. */

@@ -10,12 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param issuer the issuer of the tokens
  * @param tokenEndpoint the place where they are renewed
  * @param revocationEndpoint the place where they are revoked; null if the issuer has none
+ * @param scope the scopes that were asked for; null if an earlier release has saved the login
  * @param tokens the newest tokens
  */
 public record Login(
-        IssuerClient issuer, URI tokenEndpoint, @Nullable URI revocationEndpoint, Tokens tokens) {
+        IssuerClient issuer,
+        URI tokenEndpoint,
+        @Nullable URI revocationEndpoint,
+        @Nullable String scope,
+        Tokens tokens) {
 
     Login with(Tokens newer) {
-        return new Login(issuer, tokenEndpoint, revocationEndpoint, newer);
+        return new Login(issuer, tokenEndpoint, revocationEndpoint, scope, newer);
     }
 }

@@ -118,9 +118,15 @@ public final class LoginFile {
             throw new JsonParseException("access_token");
         }
         return new Login(
-                new IssuerClient(text(json, "issuer"), text(json, "client"), textOrNull(json, "ca_file")),
+                new IssuerClient(
+                        text(json, "issuer"),
+                        text(json, "client"),
+                        textOrNull(json, "ca_file"),
+                        textOrNull(json, "client_secret"),
+                        Boolean.parseBoolean(textOrNull(json, "takes_id_token"))),
                 URI.create(text(json, "token_endpoint")),
                 revocation == null ? null : URI.create(revocation),
+                textOrNull(json, "scope"),
                 new Tokens(access, expiry == null ? null : Instant.parse(expiry), textOrNull(json, "refresh_token")));
     }
 
@@ -143,6 +149,9 @@ public final class LoginFile {
         json.addProperty("issuer", login.issuer().url());
         json.addProperty("client", login.issuer().id());
         json.addProperty("ca_file", login.issuer().caFile());
+        json.addProperty("client_secret", login.issuer().secret());
+        json.addProperty("takes_id_token", login.issuer().takesIdToken());
+        json.addProperty("scope", login.scope());
         json.addProperty("token_endpoint", login.tokenEndpoint().toString());
         json.addProperty("revocation_endpoint", Objects.toString(login.revocationEndpoint(), null));
         json.addProperty("access_token", login.tokens().access());

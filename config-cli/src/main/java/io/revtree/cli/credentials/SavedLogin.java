@@ -62,10 +62,13 @@ public final class SavedLogin implements Credentials {
         Tokens old = login.tokens();
         String refresh = old.refresh();
         try {
-            return refresh == null ? old : login.issuer().refresh(login.tokenEndpoint(), refresh, clock.instant());
+            return refresh == null
+                    ? old
+                    : login.issuer().refresh(login.tokenEndpoint(), refresh, login.scope(), clock.instant());
         } catch (IssuerClient.RefusedException e) {
             if (!e.code().equals("invalid_grant")) {
-                throw e;
+                // Some issuers have other codes for a session that has ended.
+                throw new StoreException("your login cannot be renewed: " + e.problem() + "; run " + loginCommand, e);
             }
             return new Tokens(old.access(), null, null); // The session has ended, and the issuer is not asked again.
         }

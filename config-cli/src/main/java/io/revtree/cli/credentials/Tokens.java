@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tokens that an issuer has given out.
  *
- * @param access the token for the server
+ * @param access the token for the server: the access token, or else the ID token
  * @param expiry the time from which it is renewed before use; null if the issuer has told none
  * @param refresh the token for which the issuer gives new ones; null if there is none
  */

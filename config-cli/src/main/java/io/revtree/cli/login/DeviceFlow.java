@@ -49,15 +49,10 @@ record DeviceFlow(IssuerClient issuer, Consumer<String> notes, InstantSource clo
 
         // An issuer that demands PKCE of a client does so in this flow too. Others ignore the parameters.
         String verifier = newVerifier();
+        String scope = String.join(" ", scopes);
         IssuerAnswer code = issuer.post(
                 endpoints.address("device_authorization_endpoint"),
-                Map.of(
-                        "scope",
-                        String.join(" ", scopes),
-                        "code_challenge_method",
-                        "S256",
-                        "code_challenge",
-                        challenge(verifier)));
+                Map.of("scope", scope, "code_challenge_method", "S256", "code_challenge", challenge(verifier)));
         Map<String, String> grant = Map.of(
                 "grant_type",
                 "urn:ietf:params:oauth:grant-type:device_code",
@@ -66,11 +61,14 @@ record DeviceFlow(IssuerClient issuer, Consumer<String> notes, InstantSource clo
                 "code_verifier",
                 verifier);
 
-        boolean linkHasCode = code.has("verification_uri_complete");
-        URI link = code.address(linkHasCode ? "verification_uri_complete" : "verification_uri");
+        // Google keeps the spelling of a draft.
+        String member =
+                code.has("verification_url") && !code.has("verification_uri") ? "verification_url" : "verification_uri";
+        boolean linkHasCode = code.has(member + "_complete");
+        URI link = code.address(linkHasCode ? member + "_complete" : member);
         notes.accept("to log in, open " + link.toASCIIString() + " and " + (linkHasCode ? "confirm" : "enter")
                 + " the code " + IssuerClient.quote(code.text("user_code")));
-        return new Login(issuer, tokenEndpoint, revocationEndpoint, await(tokenEndpoint, grant, code));
+        return new Login(issuer, tokenEndpoint, revocationEndpoint, scope, await(tokenEndpoint, grant, code));
     }
 
     private static String newVerifier() {

@@ -2,6 +2,7 @@ package io.revtree.cli.login;
 
 import io.revtree.cli.client.LoginRoutes;
 import io.revtree.cli.client.LoginRoutes.Offer;
+import io.revtree.cli.credentials.FirstToken;
 import io.revtree.cli.credentials.IssuerClient;
 import io.revtree.cli.credentials.Login;
 import io.revtree.cli.credentials.LoginFile;
@@ -47,17 +48,22 @@ public final class LoginCommand extends ServerLoginCommand {
         IssuerClient client = new IssuerClient(
                 offer.url(),
                 offer.client(),
-                issuerCa == null ? null : issuerCa.toAbsolutePath().toString());
+                issuerCa == null ? null : issuerCa.toAbsolutePath().toString(),
+                offer.secret(),
+                offer.takesIdToken());
         Login login =
                 new DeviceFlow(client, this::note, InstantSource.system(), LoginCommand::sleep).run(offer.scopes());
 
-        LoginRoutes.Caller caller = routes.caller(login.tokens().access());
+        LoginRoutes.Caller caller = routes.caller(new FirstToken(login));
         file.locked(() -> file.write(login));
         String name = IssuerClient.quote(caller.name());
         landed("the login is saved");
         out.line("logged in at " + routes.server() + " as " + name);
         out.flush();
-        if (!caller.hasRights()) {
+        String warning = caller.warning();
+        if (warning != null) {
+            note(IssuerClient.quote(warning));
+        } else if (!caller.hasRights()) {
             note("no rule grants " + name + " anything; ask an admin of the server for one in its access file");
         }
     }

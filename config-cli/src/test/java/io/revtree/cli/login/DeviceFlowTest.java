@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,7 @@ class DeviceFlowTest {
 
     /** Runs the flow, with one of the steps in each of its first pauses. */
     private Login logIn(Runnable... steps) {
-        return logInAt(new IssuerClient(issuer.url().toString(), TestIssuer.CLIENT, null), steps);
+        return logInAt(client(issuer.url().toString(), TestIssuer.CLIENT, null), steps);
     }
 
     private Login logInAt(IssuerClient client, Runnable... steps) {
@@ -52,6 +53,10 @@ class DeviceFlowTest {
                     pauses.add(pause.toSeconds());
                 })
                 .run(List.of("openid"));
+    }
+
+    private static IssuerClient client(String url, String id, @Nullable String caFile) {
+        return new IssuerClient(url, id, caFile, null, false);
     }
 
     private void approve() {
@@ -126,7 +131,7 @@ class DeviceFlowTest {
 
     @Test
     void anUnknownClientIsNamed() {
-        assertThatThrownBy(() -> logInAt(new IssuerClient(issuer.url().toString(), "other", null)))
+        assertThatThrownBy(() -> logInAt(client(issuer.url().toString(), "other", null)))
                 .hasMessageContainingAll("invalid_client", "the client other");
     }
 
@@ -153,7 +158,7 @@ class DeviceFlowTest {
     /** Only the text is checked; nothing connects. */
     @Test
     void anAddressOnAnotherMachineNeedsTls() {
-        IssuerClient client = new IssuerClient("https://sso.example", "revtree", null);
+        IssuerClient client = client("https://sso.example", "revtree", null);
 
         assertThat(client.address("https://sso.example/#/device")).hasFragment("/device");
         assertThatThrownBy(() -> client.address("http://sso.example/token")).hasMessageContaining("https://");
@@ -179,9 +184,9 @@ class DeviceFlowTest {
             secure.logIn("anna");
             String url = secure.url().toString();
 
-            assertThatThrownBy(() -> logInAt(new IssuerClient(url, TestIssuer.CLIENT, null)))
+            assertThatThrownBy(() -> logInAt(client(url, TestIssuer.CLIENT, null)))
                     .hasMessageContaining("--issuer-ca");
-            assertThat(logInAt(new IssuerClient(url, TestIssuer.CLIENT, certificate.toString()))
+            assertThat(logInAt(client(url, TestIssuer.CLIENT, certificate.toString()))
                             .tokens()
                             .access())
                     .isNotEmpty();

@@ -2,6 +2,8 @@ package io.revtree.cli.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.RunningCommand;
@@ -19,6 +21,11 @@ import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,14 +35,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code revtree login} and {@code logout}, and the commands that use a login, at a server with an issuer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -97,6 +108,11 @@ class LoginTest {
         server.close();
         meanwhile.run();
         server = serve("other", builder -> builder.port(port));
+    }
+
+    /** Gives the running server other settings for its issuer. */
+    private void trust(String audience, String further) {
+        revtree.file(TestIssuer.AUDIENCE + ".yaml", ACCESS.formatted(issuer.url(), audience + further));
     }
 
     private String otherToken() {
@@ -366,5 +382,141 @@ class LoginTest {
         revtree.run("ls").fails(1, "is damaged");
         assertThat(revtree.run("logout").code()).isZero();
         assertThat(loginFiles()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"opaque", "ya29.a0.opaque", "for another audience"})
+    void theIdTokenStandsInForAnAccessTokenThatIsNotForTheServer(String kind) throws IOException {
+        issuer.logIn("anna", "netops");
+        issuer.editAnswers(
+                TestIssuer.TOKEN, json -> json.put("access_token", kind.contains("opaque") ? kind : otherToken()));
+        assertThat(revtree.run("login").err())
+                .contains(kind.contains("opaque") ? "opaque" : kind, "audience: revtree-login")
+                .doesNotContain("revtree token");
+
+        trust(TestIssuer.CLIENT, "");
+        assertThat(logIn("anna", "netops").out()).contains("as corp:anna");
+        expireLogin();
+        revtree.run("ls").succeeds();
+
+        expireLogin();
+        issuer.editAnswers(TestIssuer.TOKEN, json -> json.remove("id_token"));
+        revtree.run("ls").fails(3, "no ID token", "run revtree login");
+    }
+
+    @Test
+    void anAccessTokenForTheServerIsPreferredToTheIdToken() {
+        trust(TestIssuer.CLIENT, "");
+        Map<String, Object> claims = issuer.claims("anna", "netops");
+        claims.put("aud", List.of("account", TestIssuer.CLIENT));
+        issuer.editAnswers(TestIssuer.TOKEN, json -> json.put("access_token", issuer.sign(claims)));
+
+        logIn("anna", "guests");
+
+        revtree.run("ls").succeeds();
+    }
+
+    @Test
+    void theShellCanHaveItsOwnClientWithAPublicSecret() throws IOException {
+        trust(TestIssuer.SHELL_CLIENT, ", shell-client: revtree-shell, shell-client-public-secret: known");
+        issuer.refuseGrants(form -> "known".equals(form.get("client_secret")) ? "" : "invalid_request");
+        issuer.editAnswers("/device", json -> {
+            json.keySet().removeIf(member -> member.startsWith("verification_uri"));
+            json.put("verification_url", issuer.url() + "/enter");
+        });
+
+        assertThat(logIn("anna", "netops").err()).contains("/enter and enter the code");
+        expireLogin();
+        revtree.run("ls").succeeds();
+    }
+
+    @Test
+    void aRenewalRepeatsTheScopesUnlessTheIssuerHasGrantedFewer() throws IOException {
+        logIn("anna", "netops");
+        issuer.refuseGrants(form -> "openid profile".equals(form.get("scope")) ? "" : "invalid_request");
+        expireLogin();
+        revtree.run("ls").succeeds();
+
+        issuer.refuseGrants(form -> form.containsKey("scope") ? "invalid_scope" : "");
+        expireLogin();
+        revtree.run("ls").succeeds();
+    }
+
+    @Test
+    void aLoginThatWasSavedWithoutItsScopesIsRenewed() throws IOException {
+        logIn("anna", "netops");
+        JsonObject saved = JsonParser.parseString(Files.readString(loginFile())).getAsJsonObject();
+        saved.keySet().removeAll(List.of("scope", "client_secret", "takes_id_token"));
+        Files.writeString(loginFile(), saved.toString());
+        expireLogin();
+
+        revtree.run("ls").succeeds();
+        assertThat(issuer.requests(TestIssuer.TOKEN)).isEqualTo(2);
+    }
+
+    @Test
+    void everyRefusedRenewalAsksForANewLogin() throws IOException {
+        logIn("anna", "netops");
+        issuer.refuseGrants(form -> "invalid_request");
+        expireLogin();
+
+        revtree.run("ls").fails(3, "invalid_request: See rule 7.", "run revtree login --server " + url);
+    }
+
+    @Test
+    void aUserWhoseGroupsAreLeftOutLearnsTheCause() {
+        Map<String, Object> claims = issuer.claims("anna");
+        claims.remove("groups");
+        claims.put("_claim_names", Map.of("groups", "src1"));
+        issuer.editAnswers(TestIssuer.TOKEN, json -> json.put("access_token", issuer.sign(claims)));
+
+        assertThat(logIn("anna").err()).contains("has left the groups out");
+        assertThat(revtree.run("ls").err()).contains("has left the groups out");
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(strings = {"okta", "auth0", "entra", "google", "dex"})
+    void aRecipeOfTheManualMakesOneUserOfPageAndShell(String name) throws IOException, InterruptedException {
+        String settings = Pattern.compile("\n  " + name + ":\n    url: .*\n((    .*\n)+)")
+                .matcher(Files.readString(Path.of("../docs/operations/sso.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .replace("CLIENT", TestIssuer.CLIENT)
+                .replace("SHELL", TestIssuer.SHELL_CLIENT);
+        revtree.file("google.secret", "of the page");
+        revtree.file(
+                TestIssuer.AUDIENCE + ".yaml",
+                "issuers:\n  corp:\n    url: %s\n%srules: []\n".formatted(issuer.url(), settings));
+        Map<String, Object> ofVersionOne = issuer.claims("anna");
+        ofVersionOne.putAll(Map.of("iss", issuer.url() + "/v1", "aud", TestIssuer.CLIENT));
+        String access = switch (name) {
+            case "entra" -> issuer.sign(ofVersionOne);
+            case "auth0", "google" -> "opaque";
+            default -> otherToken();
+        };
+        issuer.editAnswers(TestIssuer.TOKEN, json -> json.put("access_token", access));
+        issuer.editIdTokens(claims -> claims.put(name.equals("entra") ? "oid" : "sub", "00u1"));
+        issuer.refuseGrants(
+                form -> form.containsKey("client_secret") == name.equals("google") ? "" : "invalid_request");
+
+        assertThat(logIn("anna").out()).contains("as corp:00u1");
+        HttpClient browser = HttpClient.newHttpClient();
+        HttpResponse<String> step = browser.send(
+                HttpRequest.newBuilder(URI.create(url + "/login/start?issuer=corp&next=/v1/caller"))
+                        .build(),
+                BodyHandlers.ofString());
+        String cookie = "";
+        while (step.statusCode() / 100 == 3) {
+            for (String set : step.headers().allValues("Set-Cookie")) {
+                cookie = set.split(";", 2)[0];
+            }
+            URI next = step.uri().resolve(step.headers().firstValue("Location").orElseThrow());
+            step = browser.send(
+                    HttpRequest.newBuilder(next).header("Cookie", cookie).build(), BodyHandlers.ofString());
+        }
+        assertThat(step.body()).contains("corp:00u1");
     }
 }
