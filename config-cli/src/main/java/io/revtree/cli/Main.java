@@ -38,11 +38,7 @@ public final class Main {
         LogManager.getLogManager().reset();
         // By default, the JDK would not send the password in HTTPS_PROXY.
         System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-        if (args.length > 0 && args[0].equals("reconcile")) {
-            // Its lines name the reconciler. Those of serve keep the logger, which tells the audit log from the
-            // requests.
-            System.setProperty("org.slf4j.simpleLogger.showLogName", "false");
-        }
+        LogLevels.choose(System.getProperties(), args);
         System.exit(run(Terminal.ofProcess(), args));
     }
 
