@@ -3,7 +3,6 @@ package io.revtree.repository;
 import io.revtree.ConfigChange;
 import io.revtree.CorruptObjectException;
 import io.revtree.DeletedBranch;
-import io.revtree.Keyring;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
@@ -419,11 +418,6 @@ public final class Repository {
         MergeSettings ways = new MergeSettings(settings.mergePolicy(), schemas.effective(schema));
         TreeSecrets found = secrets.of(schemas.next(schema));
         return new SecretMerge(ways, found, keys, found == null ? List::of : new ResealingSearch(this, List.of(heads)));
-    }
-
-    /** Returns a merger that does not look at the history. */
-    public SecretMerge merger(BlobId schema, @Nullable Keyring keyring) {
-        return merger(schema, new CommitKeys(keyring, List.of()));
     }
 
     /** Returns the secrets of the schemas that commits link. */

@@ -3,7 +3,6 @@ package io.revtree.secrets;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
-import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.SealedText;
 import io.revtree.merge.MergeSettings;
@@ -32,11 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SecretMerge(
         MergeSettings settings, @Nullable TreeSecrets secrets, CommitKeys keys, Supplier<List<Resealing>> history) {
-
-    /** Creates a merge that compares secrets by their bytes. */
-    public SecretMerge(MergeSettings settings, @Nullable TreeSecrets secrets, @Nullable Keyring keyring) {
-        this(settings, secrets, new CommitKeys(keyring, List.of()), List::of);
-    }
 
     /**
      * Returns a tree with old secrets in the forms that they have now, so that bringing it back does not undo a marking or a new key. A

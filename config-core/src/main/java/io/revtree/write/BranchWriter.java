@@ -5,7 +5,6 @@ import io.revtree.Commit;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
-import io.revtree.Keyring;
 import io.revtree.PreparedCommit;
 import io.revtree.commit.Branch;
 import io.revtree.commit.BranchHead;
@@ -25,7 +24,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writer of commits that are made anew on each head, so that they never conflict with other writers. Thread-safe.
@@ -36,11 +34,6 @@ import org.jspecify.annotations.Nullable;
  * @param infos returns the transaction, author, message and expected change of a new commit, given its default message
  */
 public record BranchWriter(Repository repository, Branch branch, CommitKeys keys, Function<String, CommitInfo> infos) {
-
-    /** Returns the keys if the commits may use them everywhere. */
-    public @Nullable Keyring keyring() {
-        return keys.limits().isEmpty() ? keys.keyring() : null;
-    }
 
     /** Commits an edit. In a before hook of the branch, the edit joins the commit that the hook was called for. */
     public void edit(Supplier<String> message, UnaryOperator<Tree> edit) {

@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
-import io.revtree.Region;
 import io.revtree.Region.Extent;
 import io.revtree.Schema;
 import io.revtree.schema.ChildField;
@@ -77,26 +76,5 @@ public record NamedPlaces(ReadFilter filter, ConfigSnapshot state, Function<Desc
             String key = field.key().format(SchemaPlace.keyOf(field, add.value(), 0, add.path()));
             filter.requireFields(state, container.with(key).toString());
         }
-    }
-
-    /**
-     * Returns whether a write may use the private key, which tells whether a guess equals a secret, and lets secrets move. The
-     * caller must be allowed to reveal all that it can edit.
-     */
-    public boolean mayUseKey(Write write) {
-        Region plain = filter.permit().revealable();
-        if (plain == Region.ALL || plain == Region.NONE || !(write instanceof Write.Edits edits)) {
-            return plain != Region.NONE && plain.extent(state, "/") == Extent.ALL;
-        }
-        return edits.edits().stream().allMatch(edit -> {
-            Extent extent = plain.extent(state, edit.path());
-            if (edit instanceof Edit.Move move) {
-                return extent == Extent.ALL && plain.extent(state, move.newPath()) == Extent.ALL;
-            }
-            boolean isOwnFields = edit instanceof Edit.Update
-                    || edit instanceof Edit.Remove
-                    || (edit instanceof Edit.Put put && !put.isWhole());
-            return isOwnFields ? extent.hasPlace() : extent == Extent.ALL;
-        });
     }
 }
