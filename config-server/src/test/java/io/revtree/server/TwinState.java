@@ -100,7 +100,10 @@ record TwinState(
         if (owner != null && to == null && !proposals.containsValue(owner)) {
             return; // it ends with its proposal
         } else if (to == null || (from == null && (owner == null || proposals.containsKey(owner.getId())))) {
-            assertThat(rules.mayCreateOrDelete(branch))
+            assertThat(
+                            owner != null && owner.getOwnsBranch()
+                                    ? hasPartIn(owner, twin, rules)
+                                    : rules.mayCreateOrDelete(branch))
                     .as("the right to create or delete " + branch)
                     .isTrue();
             assertThat(tags).as("the tags beside a new branch").doesNotContainKey(from == null ? branch : "");
@@ -142,6 +145,20 @@ record TwinState(
                         && Objects.requireNonNull(after.proposals.get(open.getId()))
                                 .getCommit()
                                 .equals(commit.id().toString()));
+    }
+
+    /** Returns whether the caller has made a proposal, may write all of its change, or may approve it. */
+    private boolean hasPartIn(Entry proposal, Twin twin, RandomRules rules) {
+        String into = proposal.getInto();
+        Commit newest = branches.get(proposal.getBranch());
+        CommitId head = newest == null ? CommitId.parse(proposal.getHead()) : newest.id();
+        CommitId base = twin.root().mergeBase(into, head.toString()).id();
+        Set<String> nodes = changedNodes(twin, base, head);
+        return proposal.getProposer().equals(RandomRules.CALLER)
+                || nodes.stream().allMatch(node -> rules.mayWrite(into, node))
+                || (nodes.stream().allMatch(rules::mayRead)
+                        && nodes.stream().anyMatch(rules::mayApprove)
+                        && nodes.stream().allMatch(node -> rules.mayApprove(node) || !rules.isProtected(into, node)));
     }
 
     /** Checks a new approval, and the rejection of another's proposal. */
