@@ -242,12 +242,12 @@ class SecretsScenarioTest {
                             "set",
                             OLT,
                             field + "="
-                                    + shell.runWith("a\n\n", "seal", OLT, field)
+                                    + shell.runWith("a\n", "seal", OLT, field)
                                             .out()
                                             .strip())
                     .commit();
         }
-        assertThat(shell.run("get", OLT, "--reveal").out()).contains("\"a\\n\"", "\"YQoK\"");
+        assertThat(shell.run("get", OLT, "--reveal").out()).contains("\"a\"", "\"YQo=\"");
         assertThat(shell.runWith("a".repeat((1 << 20) + 1), "seal", OLT, "password")
                         .err())
                 .contains("more than 1048576 bytes");

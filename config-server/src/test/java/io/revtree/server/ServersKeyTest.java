@@ -83,9 +83,9 @@ class ServersKeyTest {
     @Test
     void aTextOfARetiredKeyIsSealedAnewForAnAdminAlone() {
         network.root.tag("old");
-        rekeyByAnotherRoot();
-        assertThat(revealed()).contains("hunter2");
         setSecret("", "hunter4");
+        rekeyByAnotherRoot();
+        assertThat(revealed()).contains("hunter4");
 
         String restore = "/v1/restore?path=/devices/olt-01&rev=old";
         assertThat(send(writer, "POST", restore, "").body()).contains("\"rule\":\"secret\"");
