@@ -7,6 +7,8 @@ import io.revtree.thread.SystemCalls;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +40,16 @@ public final class LeaseKeeper {
 
     private volatile Tenure tenure = new Tenure(0, 0);
     private volatile long numberFloor;
+    private volatile Consumer<String> wentBack = evidence -> {};
     private volatile @Nullable String problem;
     private volatile boolean standsBack;
     private volatile boolean stopping;
+
+    /** The number of changes of the lease at the last look or write. */
+    private final AtomicLong renewals = new AtomicLong();
+
+    /** The number of the last tenure of this process, which a lease that has gone back must not give out again. */
+    private long highestNumber;
 
     /**
      * Prepares the thread.
@@ -55,6 +64,16 @@ public final class LeaseKeeper {
         this.create = create;
         this.changed = changed;
         this.thread = SystemCalls.daemon(this::run, "revtree-" + ref);
+    }
+
+    /** Sets the callback for a lease that has an earlier value again, because the store has lost writes. It runs in the thread. */
+    public void onSetback(Consumer<String> evidence) {
+        wentBack = evidence;
+    }
+
+    /** Accepts the next value of the lease whatever it is, because the caller has dealt with a loss of writes. */
+    public void forgetRenewals() {
+        renewals.set(0);
     }
 
     public void start() {
@@ -144,6 +163,7 @@ public final class LeaseKeeper {
             return;
         }
         Sighting seen = ref.read();
+        note(seen);
         if (seen == null) {
             create.run();
             seen = ref.read();
@@ -157,15 +177,28 @@ public final class LeaseKeeper {
             return;
         }
         boolean renews = isOwn && held != 0 && seen.value().getNumber() == held;
-        long number = renews ? held : Math.max(seen.value().getNumber(), numberFloor) + 1;
+        long number = renews ? held : Math.max(Math.max(seen.value().getNumber(), highestNumber), numberFloor) + 1;
         boolean isWritten = ref.replace(
                 seen, Lease.newBuilder().setNumber(number).setHolder(holder).setToken(token));
+        if (isWritten) {
+            renewals.set(seen.value().getRenewals() + 1);
+            highestNumber = number;
+        }
         // A tenure that ended while its renewal was under way stays ended.
         if (isWritten && (!renews || tenure() == held)) {
             tenure = new Tenure(number, began);
             if (!renews) {
                 changed.run();
             }
+        }
+    }
+
+    /** A missing or damaged lease counts from the beginning again. */
+    private void note(@Nullable Sighting seen) {
+        long now = seen == null ? 0 : seen.value().getRenewals();
+        long before = renewals.getAndSet(now);
+        if (now > 0 && now < before) {
+            wentBack.accept(ref + " went from renewal " + before + " back to " + now);
         }
     }
 

@@ -7,16 +7,15 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
 import io.revtree.LimitExceededException;
 import io.revtree.SecretException;
-import io.revtree.Violation;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.repository.Repository;
-import io.revtree.secrets.Revealer;
-import io.revtree.secrets.TreeSecrets;
+import io.revtree.secrets.DriverSecrets;
 import io.revtree.tree.DetachedNode;
 import io.revtree.tree.ReadHooks;
 import io.revtree.tree.Tree;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -110,7 +109,7 @@ public final class Assignment {
             throw new LimitExceededException(
                     path, "a target has at most " + BYTES_MAX + " bytes; use a pattern for the nodes below it");
         }
-        ReadHooks revealer = revealer(revealed, Assignment::refuse);
+        ReadHooks revealer = revealer(revealed, false);
         Message wanted = revealer == null && programTree() == state.tree()
                 ? sealed
                 : programTree().read(programPath(), -1, revealer);
@@ -129,16 +128,14 @@ public final class Assignment {
     }
 
     private @Nullable Message readCopy(@Nullable ByteString copy, @Nullable Consumer<ByteString> revealed) {
-        boolean hasKeys = ledger.repository().settings().keyring() != null;
         return copy == null
                 ? null
-                : new DetachedNode(programTree(), programPath(), copy)
-                        .read(revealer(revealed, hasKeys ? spoiled -> {} : Assignment::refuse));
+                : new DetachedNode(programTree(), programPath(), copy).read(revealer(revealed, true));
     }
 
     /** Returns the tree at the commit, whose reads are not recorded by themselves. */
     public ConfigView view(@Nullable Consumer<ByteString> revealed) {
-        return ledger.views().of(state.commit(), programTree(), revealer(revealed, Assignment::refuse));
+        return ledger.views().of(state.commit(), programTree(), revealer(revealed, false));
     }
 
     /** Returns the path of the target as the program spells it, whose schema may be older or newer than the stored one. */
@@ -163,21 +160,17 @@ public final class Assignment {
         return state.tree().in(ledger.repository().context(state.commit().schema()));
     }
 
-    private @Nullable ReadHooks revealer(@Nullable Consumer<ByteString> revealed, Consumer<Violation> spoiled) {
+    /** @param isCopy true for the record of an earlier call */
+    private @Nullable ReadHooks revealer(@Nullable Consumer<ByteString> revealed, boolean isCopy) {
         Repository repository = ledger.repository();
-        TreeSecrets secrets = repository.secrets().of(state.commit().schema());
-        return revealed == null || secrets == null
+        return revealed == null
                 ? null
-                : new Revealer(
-                        secrets,
+                : new DriverSecrets(
+                        repository.secrets().ofAny(state.commit().schema()),
                         programTree().context().rootType(),
                         repository.settings().keyring(),
-                        spoiled,
-                        revealed);
-    }
-
-    private static void refuse(Violation spoiled) {
-        throw new SecretException(spoiled.path(), spoiled.field() + " " + spoiled.message());
+                        revealed,
+                        isCopy);
     }
 
     /** Records a read. The call must not succeed if this throws. */
@@ -188,7 +181,17 @@ public final class Assignment {
             throw new LimitExceededException(
                     path, "a call makes at most " + READS_MAX + " different reads; list their container instead");
         }
-        reads.put(read.text(), state.digest(read));
+        reads.put(read.text(), state.intactDigest(read));
+    }
+
+    /** Returns the paths of the nodes that the target refers to, as the program spells them, and records this read. */
+    public List<String> references() {
+        if (isRemoved()) {
+            return List.of();
+        }
+        List<String> referred = state.referredBy(ConfigPath.parse(path));
+        reads.put(Read.references(path).text(), Read.hash(referred.stream()));
+        return referred.stream().map(node -> programPath(node).toString()).toList();
     }
 
     CommitState state() {

@@ -2,16 +2,24 @@ package io.revtree.ledger;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.Reference;
 import io.revtree.history.CommitObject;
 import io.revtree.ledger.LedgerProtos.Cursor;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.repository.Repository;
+import io.revtree.rules.RuledState;
+import io.revtree.schema.NodeType;
 import io.revtree.tree.Node;
 import io.revtree.tree.Tree;
+import io.revtree.walk.NodePlace;
+import io.revtree.walk.NodeWalk;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +30,15 @@ final class CommitState {
 
     private static final int READS_KEPT_MAX = 10_000;
 
+    private final Repository repository;
     private final CommitObject commit;
     private final Tree tree;
     private final long birth;
     private final Map<Read, ByteString> reads = new ConcurrentHashMap<>();
 
     /** @param birth that of the branch's ref. Commits of one birth descend from each other along first parents */
-    CommitState(CommitObject commit, Tree tree, long birth) {
+    CommitState(Repository repository, CommitObject commit, Tree tree, long birth) {
+        this.repository = repository;
         this.birth = birth;
         this.commit = commit;
         this.tree = tree;
@@ -43,8 +53,8 @@ final class CommitState {
     }
 
     /** Returns the state of an ancestor, with the types of this one. */
-    CommitState ancestor(Repository repository, CommitObject older) {
-        return new CommitState(older, repository.ancestor(older, tree), birth);
+    CommitState ancestor(CommitObject older) {
+        return new CommitState(repository, older, repository.ancestor(older, tree), birth);
     }
 
     /** Returns whether this is the commit of a cursor or descends from it, so that their sequences can be compared. */
@@ -57,16 +67,42 @@ final class CommitState {
     }
 
     boolean has(String target) {
-        return tree.find(ConfigPath.parse(target)) != null;
+        return unlessDamaged(() -> tree.find(ConfigPath.parse(target)) != null, true);
     }
 
     /** Returns the digest of a target, which is the id of its node. */
     ByteString digest(String target) {
-        Node node = tree.find(ConfigPath.parse(target));
-        return node == null ? Read.ABSENT : ByteString.copyFrom(node.id().toBytes());
+        return unlessDamaged(
+                () -> {
+                    Node node = tree.find(ConfigPath.parse(target));
+                    return node == null
+                            ? Read.ABSENT
+                            : ByteString.copyFrom(node.id().toBytes());
+                },
+                Read.DAMAGED);
     }
 
     ByteString digest(Read read) {
+        return unlessDamaged(() -> intactDigest(read), Read.DAMAGED);
+    }
+
+    /** Damage must stop only the targets that need the damaged object. A state that was pruned meanwhile is not damaged. */
+    <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
+        try {
+            return reading.get();
+        } catch (CorruptObjectException e) {
+            if (repository.explained(commit, e) instanceof CorruptObjectException) {
+                return otherwise;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the digest of a read, or throws if it meets damage. */
+    ByteString intactDigest(Read read) {
+        if (read.isOfReferences()) {
+            return Read.hash(referredBy(read.path()).stream());
+        }
         ByteString digest = reads.get(read);
         if (digest == null) {
             digest = read.digest(tree);
@@ -76,6 +112,24 @@ final class CommitState {
             reads.put(read, digest);
         }
         return digest;
+    }
+
+    /** Returns the paths of the nodes that a target or a node below it refers to, by the schema of this commit. */
+    List<String> referredBy(ConfigPath target) {
+        RuledState ruled = repository.checks().rules().state(commit.schema(), tree, tree, "");
+        Tree typed = ruled.state().tree();
+        NodeType types = typed.context().rootType();
+        ConfigPath path = Spelling.translate(target, tree.context().rootType(), types);
+        Node node = path == null ? null : typed.find(path);
+        if (path == null || node == null) {
+            return List.of();
+        }
+        return new NodeWalk(types, type -> true)
+                .from(NodePlace.of(types, path), node)
+                .flatMap(place -> ruled.referencesFrom(ConfigPath.parse(place.toString())).stream())
+                .map(Reference::target)
+                .distinct()
+                .toList();
     }
 
     /** Returns a target with everything below it as one message, with sealed secrets. */

@@ -16,9 +16,12 @@ import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,14 +85,15 @@ final class Comparison {
         if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
             pattern.check(head.tree()); // without targets, it may name a field that its program has not stored yet
         }
-        if (next.equals(cursor)) {
+        boolean isRepaired = records.header().getIncomplete() && ReadableTargets.list(pattern, head.tree(), path -> {});
+        if (next.equals(cursor) && !isRepaired) {
             return;
         }
         if (!continues) {
             records.forgetSequences();
         }
         boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
-        Set<String> affected = keepsSchema ? affected(known) : null;
+        Set<String> affected = keepsSchema && !isRepaired ? affected(known) : null;
         if (affected == null) {
             compareAll(keepsSchema);
         } else {
@@ -125,25 +129,11 @@ final class Comparison {
         return lineage.since(earlier).getOrDefault(path, head.has(path) ? path : Lineage.GONE);
     }
 
-    /** Returns the targets that were added by the commit that removed a pending one. */
-    Set<String> replacements(Pending removed) {
-        String path = Records.path(removed);
-        try {
-            Step step = timeline.stepTo(Math.max(
-                    1,
-                    timeline.firstWith(removed.getSince(), state -> !state.has(path))
-                            .sequence()));
-            return step == null || !step.removes(path) ? Set.of() : step.added(records);
-        } catch (CorruptObjectException | PrunedRevisionException e) {
-            return Set.of();
-        }
-    }
-
     /** Returns the state of a target at an earlier commit, sealed as at the head; empty if it cannot be read. */
     ByteString contentAt(ByteString commit, String path) {
         try {
             CommitObject earlier = find(commit);
-            CommitState state = earlier == null ? null : head.ancestor(repository, earlier);
+            CommitState state = earlier == null ? null : head.ancestor(earlier);
             ByteString content = state == null || !state.has(path) ? ByteString.EMPTY : state.content(path);
             return content.size() > Assignment.BYTES_MAX ? ByteString.EMPTY : resealer.sealed(path, content);
         } catch (CorruptObjectException | PrunedRevisionException e) {
@@ -196,7 +186,7 @@ final class Comparison {
             BlobId id = BlobId.of(cursor.getCommit().toByteArray(), 0);
             CommitState before = known.apply(id);
             if (before == null || before.tree().context() != head.tree().context()) {
-                before = head.ancestor(repository, repository.commits().read(id));
+                before = head.ancestor(repository.commits().read(id));
             }
             return new Step(before, head).affected(records);
         } catch (CorruptObjectException | PrunedRevisionException e) {
@@ -222,28 +212,39 @@ final class Comparison {
     private void compareAll(boolean keepsSchema) {
         Map<String, ByteString> digests = new LinkedHashMap<>();
         records.pending().forEach(row -> digests.put(Records.path(row), Read.ABSENT));
-        pattern.differing(head.tree().emptied(), head.tree(), path -> digests.put(path, head.digest(path)));
+        boolean isComplete = listTargets(path -> digests.put(path, head.digest(path)));
+        records.header().setIncomplete(!isComplete);
         records.results().forEach(stored -> {
             String path = Records.path(stored);
-            ByteString digest = digests.remove(path);
-            if (digest == null || digest.isEmpty()) {
+            ByteString listed = digests.remove(path);
+            if (listed == null || listed.isEmpty()) {
                 checkIsGone(path);
             }
+            ByteString digest = isComplete ? Objects.requireNonNullElse(listed, Read.ABSENT) : head.digest(path);
             Result.Builder result = stored.toBuilder();
             if (!keepsSchema && continues) {
                 resealer.translateDigests(path, result, cursor.getSequence());
             }
-            compare(path, digest == null ? Read.ABSENT : digest, result);
+            compare(path, digest, result);
             if (!keepsSchema) {
                 resealer.sealCopy(path, result, records.pending(path) == null);
                 records.replaceResult(result);
             }
         });
-        digests.forEach((path, digest) -> compare(path, digest, null));
+        digests.forEach((path, digest) -> compare(path, isComplete ? digest : head.digest(path), null));
         if (!keepsSchema && !cursor.getSchema().isEmpty()) {
             BlobId schema = BlobId.of(cursor.getSchema().toByteArray(), 0);
             records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, schema)));
         }
+    }
+
+    /** Passes on the targets at the head, perhaps twice. Returns false if damage may hide further ones. */
+    private boolean listTargets(Consumer<String> targets) {
+        Supplier<Boolean> readingAhead = () -> {
+            pattern.differing(head.tree().emptied(), head.tree(), targets);
+            return true;
+        };
+        return head.unlessDamaged(readingAhead, false) || ReadableTargets.list(pattern, head.tree(), targets);
     }
 
     /** A renamed field or enum value must not wipe a device. */
@@ -273,6 +274,11 @@ final class Comparison {
         }
         if (!isSame && !pending.hasOpen()) {
             dueAtOnce(pending);
+        }
+        if (!digest.isEmpty() && !pending.getVacates()) {
+            pending.clearLeft();
+        } else if (pending.getLeft() == 0 && continues) {
+            pending.setLeft(Math.max(pending.getSince(), cursor.getSequence() + 1));
         }
         records.putPending(path, setRemoved(pending, digest.isEmpty()));
     }

@@ -111,6 +111,11 @@ public final class Ledger {
         return repository.settings().pollInterval();
     }
 
+    /** Logs and counts a sign that the store has lost acknowledged writes. */
+    public void wentBack(String evidence) {
+        repository.wentBack(evidence);
+    }
+
     public boolean isClosed() {
         return repository.isClosed();
     }
@@ -155,7 +160,8 @@ public final class Ledger {
                     Pending.Builder due =
                             Pending.newBuilder().setUncertain(true).setSinceTime(now);
                     if (old != null) {
-                        due.setTried(old.getTried())
+                        due.setLeft(old.getLeft())
+                                .setTried(old.getTried())
                                 .setVacates(old.getVacates())
                                 .setMovedTo(old.getMovedTo())
                                 .setMovedFrom(old.getMovedFrom())
@@ -247,7 +253,9 @@ public final class Ledger {
     public boolean isSettled(Agenda agenda, boolean savesCursor) {
         BlobId head = agenda.head().commit().id();
         boolean isSaved = agenda.records().header().getCursor().getCommit().equals(Comparison.bytes(head));
-        if ((savesCursor && !isSaved) || !refresh().commit().id().equals(head)) {
+        if ((savesCursor && !isSaved)
+                || agenda.records().header().getIncomplete()
+                || !refresh().commit().id().equals(head)) {
             return false;
         }
         Tree stored = side.read();
@@ -283,7 +291,7 @@ public final class Ledger {
         CommitState state = recent.get(head.commit().id());
         if (state == null || state.birth() != head.birth()) {
             state = new CommitState(
-                    head.commit(), repository.withStoredNames(head.commit(), head.tree()), head.birth());
+                    repository, head.commit(), repository.withStoredNames(head.commit(), head.tree()), head.birth());
             recent.put(head.commit().id(), state);
         }
         return state;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,17 @@ public final class LedgerEdit {
             header.setLease(lease).setCall(Math.max(header.getCall(), now));
         }
         return header.getLease();
+    }
+
+    /** Returns the highest number of a call. It never falls, unless the store loses writes. */
+    public long lastCall() {
+        return header.getCall();
+    }
+
+    /** Treats the records as those of a copy, after the store has lost writes. Later calls get numbers above one that was given out. */
+    public void distrust(long lastCall) {
+        Ledger.markAsCopy(records, now);
+        header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
     }
 
     /** Pauses the reconciler if too many targets have failed, or are about to be removed; returns whether it is not paused. */
@@ -93,6 +105,9 @@ public final class LedgerEdit {
         Result last = records.result(path);
         var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, last != null && !old.getUncertain());
         Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
+        if (last == null && !call.isRemoved() && old.getMovedFrom().isEmpty()) {
+            header.setAdded(Math.max(header.getAdded(), old.getSince()));
+        }
         OpenCall.Builder open = OpenCall.newBuilder()
                 .setNumber(number)
                 .setLease(header.getLease())
@@ -149,10 +164,22 @@ public final class LedgerEdit {
             records.putPending(path, Comparison.dueAtOnce(old.toBuilder().clearOpen()));
             return;
         }
-        if (call.isRemoved() && !isMove && !old.getError().isEmpty()) {
-            comparison.replacements(old).forEach(this::repeat); // they did not wait, and one may be the same device
+        if (call.isRemoved() && !isMove && old.getLeft() > 0 && header.getAdded() >= old.getLeft()) {
+            repeatAdditions(old.getLeft());
         }
         settle(call, old);
+    }
+
+    /** Repeats the additions that have overtaken a failing or braked removal, because one of them may be of the same device. */
+    private void repeatAdditions(long sequence) {
+        Stream.concat(
+                        records.results()
+                                .filter(row -> row.getAdded() >= sequence)
+                                .map(Records::path),
+                        records.pending()
+                                .filter(row -> !row.getHasResult() && row.getSince() >= sequence)
+                                .map(Records::path))
+                .forEach(this::repeat);
     }
 
     private void settle(Assignment call, Pending old) {
@@ -174,6 +201,7 @@ public final class LedgerEdit {
         Pending.Builder pending =
                 Pending.newBuilder().setRemoved(old.getRemoved()).setCountsAsRemoval(old.getCountsAsRemoval());
         Handovers.carryOver(call, old, pending);
+        pending.setLeft(pending.getRemoved() || pending.getVacates() ? old.getLeft() : 0);
         boolean isHalfDone = call.isRemoved() && old.getVacates();
         boolean repeats = old.getOpen().getAgain();
         if (repeats || isHalfDone || old.getTakeBack() >= firstAfter(call)) {
@@ -197,7 +225,7 @@ public final class LedgerEdit {
      * Records a failure. The target is due at once if it has changed since the call began.
      *
      * @param backoff the time until the next call; null for a permanent failure
-     * @param isOfDevice false for an outage of the store, which must not engage the brake
+     * @param isOfDevice false for an outage or damage of the store, which must not engage the brake
      */
     public void failed(Assignment call, String error, @Nullable Duration backoff, boolean isOfDevice) {
         Pending old = openFor(call);

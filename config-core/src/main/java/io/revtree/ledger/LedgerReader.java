@@ -113,6 +113,7 @@ final class LedgerReader {
             if (last != null
                     && last.records.equals(records.storedId())
                     && last.head.equals(head.commit().id())
+                    && last.report.isComplete()
                     && last.isCopy == isCopy) {
                 return last.report;
             }

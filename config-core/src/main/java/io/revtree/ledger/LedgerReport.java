@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The answers for operators from the records of one reconciler, after they were compared with a head in memory. Thread-safe. */
@@ -94,7 +95,13 @@ final class LedgerReport {
                         new VisibleTargets(root)));
     }
 
-    ReconcilerStatus status(@Nullable String instance, @Nullable Instant lastSeen) {
+    /** Returns false if damage may hide targets. */
+    boolean isComplete() {
+        return !records.header().getIncomplete();
+    }
+
+    /** @param writeProblem why this process cannot write to the store, which may be why there is no instance */
+    ReconcilerStatus status(@Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
         Totals sums = totals();
         return new ReconcilerStatus(
                 name,
@@ -109,7 +116,16 @@ final class LedgerReport {
                 visible.isAll() ? whyPaused(name, records) : whyPausedWithoutCounts(),
                 instance,
                 lastSeen,
-                problem);
+                problem(instance == null && !sums.due.isEmpty() ? writeProblem : null));
+    }
+
+    private @Nullable String problem(@Nullable String writeProblem) {
+        if (problem != null) {
+            return problem;
+        } else if (!isComplete()) {
+            return "a damaged part of the tree may hide targets, and only the others are served; run revtree verify";
+        }
+        return writeProblem == null ? null : "the store takes no writes" + (visible.isAll() ? ": " + writeProblem : "");
     }
 
     static @Nullable String whyPaused(String name, Records records) {
@@ -128,8 +144,8 @@ final class LedgerReport {
                 "paused instead of removing more than half of the targets (" + header.getRemovals() + " of "
                         + records.resultCount() + " now); restore them or accept that, and go on with " + resume;
             case COPY ->
-                "paused because this tree is a copy or a restored backup, so all targets are due;"
-                        + " make sure that no other tree drives the devices, and go on with " + resume;
+                "paused because this tree is a copy or a restored backup, or its store has lost writes, so all targets are due;"
+                        + " check the tree, make sure that no other tree drives the devices, and go on with " + resume;
             case UNRECOGNIZED -> "paused by a newer program; go on with " + resume;
         };
     }
@@ -188,19 +204,26 @@ final class LedgerReport {
         Map<Long, CommitObject> rollbacks = timeline.rollbacksAfter(
                 own.stream().mapToLong(CommitObject::sequence).min().orElse(newest.sequence()));
         NavigableMap<Long, Long> undecided = rollbacks(deadlines);
+        HiddenTargets hiddenTargets = new HiddenTargets(records, visible, timeline);
         return commits.stream()
                 .map(commit -> {
                     long at = timeline.arrivalOf(commit);
                     CommitObject rollback = own.contains(commit) ? rollbacks.get(at) : null;
+                    List<Pending> hidden = hiddenTargets.waitingFor(at);
+                    long unlisted = hidden.size() + (at < 0 || isComplete() ? 0L : 1L);
                     return new Arrival(
                             new CommitId(commit.id()),
                             at >= 0,
-                            at >= 0 ? sums.targets : 0,
+                            at >= 0 ? sums.targets + unlisted : 0,
                             sums.due.stream().filter(since -> since <= at).count()
                                     + covered(repository, at, undecided)
                                             .waiting(records)
-                                            .size(),
-                            sums.failing.stream().filter(since -> since <= at).count(),
+                                            .size()
+                                    + unlisted,
+                            sums.failing.stream().filter(since -> since <= at).count()
+                                    + hidden.stream()
+                                            .filter(row -> !row.getError().isEmpty())
+                                            .count(),
                             rollback != null && isShown.test(commit) ? new CommitId(rollback.id()) : null);
                 })
                 .toList();
@@ -240,7 +263,8 @@ final class LedgerReport {
         Set<String> targets = step.madeDue(
                 records, reader -> reader.getFrom() <= at && (reader.getUntil() == 0 || at < reader.getUntil()));
         // A copy does not know what the devices have, not even those that it has no record of.
-        boolean isApplied = !targets.isEmpty() && records.header().getPause() != Header.Pause.COPY;
+        boolean isApplied =
+                !targets.isEmpty() && isComplete() && records.header().getPause() != Header.Pause.COPY;
         for (String path : targets) {
             Pending row = records.pending(path);
             if (row != null && !row.getDrifted() && row.getSince() <= at) {
@@ -284,12 +308,26 @@ final class LedgerReport {
                 applied == null ? null : CommitObject.instant(applied.getTime()),
                 pending == null ? null : CommitObject.instant(row.getSinceTime()),
                 row.getAttempts(),
-                row.getError().isEmpty()
-                        ? null
-                        : visible.hasWhole(path)
-                                ? row.getError()
-                                : "the error is for those who may read all of the target",
-                state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null);
+                error(path, row, result),
+                state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null,
+                row.getLastAttempt() == 0 ? null : CommitObject.instant(row.getLastAttempt()));
+    }
+
+    /** An error can quote everything that its call was given. */
+    private @Nullable String error(String path, Pending row, @Nullable Result call) {
+        if (row.getError().isEmpty()) {
+            return null;
+        } else if (!visible.hasWhole(path)) {
+            return "the error is for those who may read all of the target";
+        }
+        Stream<String> given = Stream.concat(
+                Stream.of(row.getMovedFrom(), row.getMovedTo()).filter(other -> !other.isEmpty()),
+                Stream.ofNullable(call)
+                        .flatMap(last -> last.getReadsList().stream())
+                        .map(read -> new Read(read.getRead()).path().toString()));
+        return visible.isAll() || given.allMatch(visible::hasWhole)
+                ? row.getError()
+                : "the error is for those who may read all that the call has read";
     }
 
     /** Without a head, no target is known to be applied. */

@@ -202,7 +202,9 @@ public final class Ledgers implements Reconcilers {
 
     @Override
     public ReconcilerStatus status(String name) {
-        return reader(name).ask((report, holder) -> shown(report).status(holder.instance(), holder.lastSeen()));
+        return reader(name)
+                .ask((report, holder) ->
+                        shown(report).status(holder.instance(), holder.lastSeen(), repository.writeProblem()));
     }
 
     @Override

@@ -248,7 +248,7 @@ final class Lineage {
     }
 
     private CommitState state(CommitObject commit) {
-        return commit.id().equals(head.commit().id()) ? head : head.ancestor(repository, commit);
+        return commit.id().equals(head.commit().id()) ? head : head.ancestor(commit);
     }
 
     /** Renames keys of a map all at once. An entry under a new key is lost, unless it is renamed too. */

@@ -27,6 +27,9 @@ public record Read(String text) {
     /** The digest of a read that fails because nothing is there. */
     static final ByteString ABSENT = ByteString.EMPTY;
 
+    /** The digest of a target or a read that needs a damaged object. */
+    static final ByteString DAMAGED = ByteString.copyFromUtf8("!");
+
     /** The digest of a read whose path the schema does not have, or spells differently. */
     private static final ByteString NOT_IN_SCHEMA = ByteString.copyFromUtf8("?");
 
@@ -35,6 +38,7 @@ public record Read(String text) {
     private static final String COUNT = "count";
     private static final String EXISTS = "exists";
     private static final String FIND = "find ";
+    private static final String REFERENCES = "references";
 
     /** Returns the read of a node or of the children of a container, with some levels below; -1 for all. */
     public static Read content(String path, int depth) {
@@ -60,6 +64,15 @@ public record Read(String text) {
                 .takeWhile(segment -> !segment.startsWith(PathPattern.ONE))
                 .toList();
         return of(ConfigPath.parse("/" + String.join("/", literal)), FIND + parsed);
+    }
+
+    /** Returns the listing of the nodes that a target refers to. It changes only with the target itself, or with the schema. */
+    static Read references(String target) {
+        return of(ConfigPath.parse(target), REFERENCES);
+    }
+
+    boolean isOfReferences() {
+        return kind().equals(REFERENCES);
     }
 
     private static Read of(ConfigPath path, String kind) {
@@ -128,7 +141,7 @@ public record Read(String text) {
                 .map(node -> node.path() + " " + tree.contentId(ConfigPath.parse(node.path()), 0)));
     }
 
-    private static ByteString hash(Stream<String> lines) {
+    static ByteString hash(Stream<String> lines) {
         MessageDigest digest = Envelope.newDigest();
         lines.forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
         return ByteString.copyFrom(digest.digest());

@@ -165,6 +165,10 @@ final class Records {
     void putResult(String path, Result.@Nullable Builder result, long firstAfter) {
         String key = key(path);
         Result old = Objects.requireNonNullElse(results.get(key), Result.getDefaultInstance());
+        Pending row = pending.get(key);
+        if (result != null && row != null) {
+            result.setAdded(row.getHasResult() ? old.getAdded() : row.getSince());
+        }
         Set<String> unused = readsOf(old);
         Set<String> dropped = new TreeSet<>(old.getDroppedList());
         for (String read : readsOf(result)) {
@@ -206,10 +210,15 @@ final class Records {
 
     /** Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. */
     void forgetSequences() {
+        header.clearAdded();
         pending()
                 .forEach(row -> putPending(
                         path(row),
-                        row.toBuilder().clearSince().clearRefusedBefore().clearTakeBack()));
+                        row.toBuilder()
+                                .clearSince()
+                                .clearLeft()
+                                .clearRefusedBefore()
+                                .clearTakeBack()));
         readers.all()
                 .forEach(row -> readers.put(
                         row.getKey(),
@@ -224,10 +233,14 @@ final class Records {
         return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
     }
 
+    /** Returns the reads for the index. */
     private static Set<String> readsOf(@Nullable ResultOrBuilder row) {
         Set<String> reads = new HashSet<>();
         if (row != null) {
-            row.getReadsList().stream().map(ReadDigest::getRead).forEach(reads::add);
+            row.getReadsList().stream()
+                    .map(ReadDigest::getRead)
+                    .filter(read -> !new Read(read).isOfReferences())
+                    .forEach(reads::add);
         }
         return reads;
     }

@@ -38,7 +38,7 @@ final class Resealer {
         try {
             for (Step step : timeline.resealingsAfter(sequence)) {
                 if (result.getDigest().equals(step.before().digest(path))) {
-                    result.setDigest(step.after().digest(path));
+                    result.setDigest(translated(result.getDigest(), step.after().digest(path)));
                 }
                 translate(result.getReadsBuilderList(), step);
                 if (result.hasApplied()) {
@@ -50,10 +50,15 @@ final class Resealer {
         }
     }
 
+    /** No success may have the digest of damage, or later damaged states would count as applied. */
+    private static ByteString translated(ByteString old, ByteString next) {
+        return next.equals(Read.DAMAGED) ? old : next;
+    }
+
     private static void translate(List<ReadDigest.Builder> reads, Step step) {
         for (ReadDigest.Builder read : reads) {
-            if (step.before().isSame(read.build())) {
-                read.setDigest(step.after().digest(new Read(read.getRead())));
+            if (!new Read(read.getRead()).isOfReferences() && step.before().isSame(read.build())) {
+                read.setDigest(translated(read.getDigest(), step.after().digest(new Read(read.getRead()))));
             }
         }
     }
@@ -70,7 +75,9 @@ final class Resealer {
             return;
         }
         ByteString old = result.getApplied().getState();
-        ByteString sealed = isApplied ? head.content(path) : sealed(secrets, path, old);
+        ByteString fresh =
+                isApplied ? head.unlessDamaged(() -> head.content(path), ByteString.EMPTY) : ByteString.EMPTY;
+        ByteString sealed = fresh.isEmpty() ? sealed(secrets, path, old) : fresh;
         hasSealed |= !sealed.equals(old);
         result.getAppliedBuilder().setState(sealed);
     }

@@ -1,5 +1,6 @@
 package io.revtree.ledger;
 
+import com.google.protobuf.ByteString;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.tree.TreeDiff;
@@ -30,10 +31,6 @@ record Step(CommitState before, CommitState after) {
         return targets(records, path -> changes(path, null), counts);
     }
 
-    Set<String> added(Records records) {
-        return targets(records, path -> !before.has(path), reader -> false);
-    }
-
     private Set<String> targets(Records records, Predicate<String> differs, Predicate<Reader> counts) {
         Set<String> targets = new LinkedHashSet<>(); // mostly in the order of their records, which share chunks
         TargetPattern.parse(records.header().getPattern()).differing(before.tree(), after.tree(), targets::add);
@@ -50,12 +47,16 @@ record Step(CommitState before, CommitState after) {
 
     /** Returns whether the node of a target differs, or the result of a read that a call has made. */
     boolean changes(String target, @Nullable ResultOrBuilder call) {
-        return !before.digest(target).equals(after.digest(target))
+        return differ(before.digest(target), after.digest(target))
                 || (call != null && call.getReadsList().stream().anyMatch(read -> changes(new Read(read.getRead()))));
     }
 
     private boolean changes(Read read) {
-        return !before.digest(read).equals(after.digest(read));
+        return differ(before.digest(read), after.digest(read));
+    }
+
+    private static boolean differ(ByteString one, ByteString other) {
+        return !one.equals(other) || one.equals(Read.DAMAGED);
     }
 
     boolean removes(String target) {

@@ -153,7 +153,7 @@ final class Timeline {
     private Optional<CommitState> read(long sequence) {
         try {
             CommitObject commit = repository.commits().ancestor(head.commit(), sequence);
-            return Optional.of(head.ancestor(repository, commit));
+            return Optional.of(head.ancestor(commit));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return Optional.empty();
         }

@@ -36,6 +36,12 @@ record VisibleTargets(@Nullable SetState root) {
         return root == null || (state != null && state.isAll());
     }
 
+    /** Returns whether the caller has anything at or below a path. */
+    boolean hasPart(String path) {
+        SetState state = at(path);
+        return root == null || (state != null && !state.isNone());
+    }
+
     private @Nullable SetState at(String path) {
         try {
             return root == null ? null : root.at(ConfigPath.parse(path));

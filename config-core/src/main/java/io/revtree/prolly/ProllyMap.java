@@ -11,6 +11,8 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +120,29 @@ public final class ProllyMap<V extends LeafValue<V>> {
     public boolean contains(Key key) {
         Chunk leaf = leafFor(key);
         return leaf != null && leaf.find(key) >= 0;
+    }
+
+    /** Passes on the keys in order, without reading values. Each damaged chunk is reported and skipped. */
+    public void forEachReadableKey(Consumer<Key> keys, Runnable damaged) {
+        keysBelow(this::root, keys, damaged);
+    }
+
+    private void keysBelow(Supplier<@Nullable Chunk> lookup, Consumer<Key> keys, Runnable damaged) {
+        Chunk chunk;
+        try {
+            chunk = lookup.get();
+        } catch (CorruptObjectException e) {
+            damaged.run();
+            return;
+        }
+        for (int i = 0; chunk != null && i < chunk.count(); i++) {
+            int entry = i;
+            if (chunk.level() == 0) {
+                keys.accept(chunk.key(entry));
+            } else {
+                keysBelow(() -> loader.child(chunk, entry), keys, damaged);
+            }
+        }
     }
 
     /** Returns the only leaf that can have a key; null if the key is behind all leaves. */

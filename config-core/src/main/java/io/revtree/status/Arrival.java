@@ -4,7 +4,8 @@ import io.revtree.CommitId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of one commit towards the targets of a reconciler.
+ * The progress of one commit towards the targets of a reconciler. For a caller who reads a part of the tree, the numbers include the hidden
+ * targets that wait for this commit, or for a change in that part.
  *
  * @param commit the commit
  * @param isOnBranch whether the reconciler's branch contains the commit; if not, all numbers are 0

@@ -1,6 +1,7 @@
 package io.revtree.status;
 
 import io.revtree.ReconcilerException;
+import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -69,28 +70,35 @@ public interface Reconcilers {
     List<Arrival> arrivals(String name, List<String> revisions);
 
     /**
-     * Waits until every target has been applied from a commit or a later one, or needs no call for it.
+     * Waits until every target has been applied from a commit or a later one, or needs no call for it. An outage of the store does
+     * not end the wait.
      *
      * @param name the name of the reconciler
      * @param revision a branch, a tag or the id of a commit; it is resolved once
      * @param timeout the longest wait
      * @return the last answer, which {@link Arrival#isComplete is complete} unless the time ran out, or the commit is not on the
      *     branch or was taken back
+     * @throws StoreUnavailableException if the store does not answer when the time runs out
      * @throws InterruptedException if the thread is interrupted
      */
     default Arrival await(String name, String revision, Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
-        Arrival arrival = arrivals(name, List.of(revision)).get(0);
-        for (long pauseMillis = 10; arrival.waiting() > 0 && arrival.takenBackBy() == null; ) {
+        String commit = revision;
+        for (long pauseMillis = 10; ; pauseMillis = Math.min(2 * pauseMillis, 500)) {
             long leftMillis = TimeUnit.MILLISECONDS.convert(timeout.minusNanos(System.nanoTime() - began));
-            if (leftMillis <= 0) {
-                break;
+            try {
+                Arrival arrival = arrivals(name, List.of(commit)).get(0);
+                if (arrival.waiting() == 0 || arrival.takenBackBy() != null || leftMillis <= 0) {
+                    return arrival;
+                }
+                commit = arrival.commit().toString();
+            } catch (StoreUnavailableException e) {
+                if (timeout.minusNanos(System.nanoTime() - began).compareTo(Duration.ZERO) <= 0) {
+                    throw e;
+                }
             }
-            Thread.sleep(Math.min(pauseMillis, leftMillis));
-            pauseMillis = Math.min(2 * pauseMillis, 500);
-            arrival = arrivals(name, List.of(arrival.commit().toString())).get(0);
+            Thread.sleep(Math.max(0, Math.min(pauseMillis, leftMillis)));
         }
-        return arrival;
     }
 
     /**

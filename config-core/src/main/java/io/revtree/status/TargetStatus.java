@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the number of calls for its present state that have begun without success
  * @param error the error of the last call, or the description of drift, without secrets; null for none
  * @param nextTry the time of the next call after a failure; null in other states
+ * @param lastAttempt the time at which the last call failed; null if no call has failed since the last success
  */
 public record TargetStatus(
         String path,
@@ -26,7 +27,34 @@ public record TargetStatus(
         @Nullable Instant dueSince,
         int attempts,
         @Nullable String error,
-        @Nullable Instant nextTry) {
+        @Nullable Instant nextTry,
+        @Nullable Instant lastAttempt) {
+
+    /**
+     * Creates a status without the time of a last attempt.
+     *
+     * @param path see {@link #path()}
+     * @param state see {@link #state()}
+     * @param isRemoved see {@link #isRemoved()}
+     * @param appliedCommit see {@link #appliedCommit()}
+     * @param appliedAt see {@link #appliedAt()}
+     * @param dueSince see {@link #dueSince()}
+     * @param attempts see {@link #attempts()}
+     * @param error see {@link #error()}
+     * @param nextTry see {@link #nextTry()}
+     */
+    public TargetStatus(
+            String path,
+            State state,
+            boolean isRemoved,
+            @Nullable CommitId appliedCommit,
+            @Nullable Instant appliedAt,
+            @Nullable Instant dueSince,
+            int attempts,
+            @Nullable String error,
+            @Nullable Instant nextTry) {
+        this(path, state, isRemoved, appliedCommit, appliedAt, dueSince, attempts, error, nextTry, null);
+    }
 
     /** The state of a target. */
     public enum State {

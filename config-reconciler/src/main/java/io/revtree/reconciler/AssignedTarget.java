@@ -6,6 +6,7 @@ import io.revtree.CommitId;
 import io.revtree.ConfigView;
 import io.revtree.ledger.Assignment;
 import io.revtree.ledger.Read;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,11 @@ final class AssignedTarget<M extends Message> implements Target<M> {
     @Override
     public ConfigView view() {
         return view;
+    }
+
+    @Override
+    public List<String> references() {
+        return assignment.references();
     }
 
     @Override

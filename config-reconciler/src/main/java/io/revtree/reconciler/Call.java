@@ -1,6 +1,7 @@
 package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
+import io.revtree.CorruptObjectException;
 import io.revtree.lease.LeaseKeeper;
 import io.revtree.ledger.Assignment;
 import io.revtree.ledger.LedgerEdit;
@@ -212,7 +213,7 @@ final class Call {
         }
         Duration backoff =
                 fault instanceof PermanentFailure ? null : settings.backoff().after(attempt);
-        boolean isOfDevice = !(fault instanceof StoreUnavailableException);
+        boolean isOfDevice = !(fault instanceof StoreUnavailableException || fault instanceof CorruptObjectException);
         return edit -> edit.failed(assignment, error, backoff, isOfDevice);
     }
 

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>The records are compared with the head of the branch, which makes targets due.
+ *   <li>If the store has gone back in time, all targets become uncertain, and the reconciler pauses.
  *   <li>The outcomes of all calls that have ended are recorded.
  *   <li>The holder of the lease applies the brakes, and records the beginning of as many calls as there are free slots. Targets
  *       that are due because a commit was taken back go first, and pass the brakes.
@@ -64,6 +66,9 @@ final class Engine {
     private final Thread thread;
     private final Queue<Outcome> arrived = new ConcurrentLinkedQueue<>();
 
+    /** The number of times that the lease was seen to go back. */
+    private final AtomicLong setbacks = new AtomicLong();
+
     private volatile Registration onClose = () -> {};
     private volatile Registration deadlines = () -> {};
     private volatile @Nullable Thread collector;
@@ -79,6 +84,8 @@ final class Engine {
     private @Nullable Registration hints;
     private @Nullable String pause;
     private long turn;
+    private long recordedSetbacks;
+    private long lastCall;
     private long failingSinceNanos;
     private long cursorSavedNanos = SystemCalls.nanoTime();
 
@@ -100,6 +107,11 @@ final class Engine {
     void start() {
         onClose = ledger.onClose(() -> stop(Duration.ZERO));
         deadlines = root.keepDeadlines();
+        lease.onSetback(evidence -> {
+            ledger.wentBack(evidence);
+            setbacks.incrementAndGet();
+            wake();
+        });
         calls.start();
         thread.start();
         lease.start();
@@ -187,7 +199,8 @@ final class Engine {
         if (queue != null && queue.tenure() != tenure) {
             queue = null;
         }
-        if (tenure == 0 && unrecorded.isEmpty() && problem == null) {
+        boolean hasNews = !unrecorded.isEmpty() || setbacks.get() != recordedSetbacks;
+        if (tenure == 0 && !hasNews && problem == null) {
             return;
         }
         listen();
@@ -195,7 +208,7 @@ final class Engine {
         Round round = select(tenure);
         boolean savesCursor = isStopping || SystemCalls.nanoTime() - cursorSavedNanos >= CURSOR_NANOS;
         Agenda known = queue == null || problem != null ? null : queue.agenda();
-        if (known != null && unrecorded.isEmpty() && round.isEmpty() && ledger.isSettled(known, savesCursor)) {
+        if (known != null && !hasNews && round.isEmpty() && ledger.isSettled(known, savesCursor)) {
             return;
         }
 
@@ -211,6 +224,7 @@ final class Engine {
         }
         cursorSavedNanos = savesCursor ? SystemCalls.nanoTime() : cursorSavedNanos;
         forgetOutcomes();
+        round.noteSetbacks();
         round.start();
         follow(agenda, tenure, round.recordedLease);
         succeeded();
@@ -334,6 +348,9 @@ final class Engine {
         private final Selection selected;
 
         private long recordedLease;
+        private long seenSetbacks;
+        private long callBefore;
+        private long callAfter;
         private boolean begins;
         private List<Assignment> urgentRetries = List.of();
         private List<Assignment> urgentFresh = List.of();
@@ -353,6 +370,11 @@ final class Engine {
         }
 
         void edit(LedgerEdit edit) {
+            seenSetbacks = setbacks.get();
+            callBefore = edit.lastCall();
+            if (seenSetbacks != recordedSetbacks || callBefore < lastCall) {
+                edit.distrust(lastCall);
+            }
             unrecorded.forEach(outcome -> outcome.edit().accept(edit));
             recordedLease = edit.claim(tenure);
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
@@ -367,6 +389,18 @@ final class Engine {
                     : List.of();
             collects =
                     holds && settings.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
+            callAfter = edit.lastCall();
+        }
+
+        /** Keeps the numbers of the committed transaction, below which the store must not fall. */
+        void noteSetbacks() {
+            if (callBefore < lastCall) {
+                lease.forgetRenewals();
+                ledger.wentBack(
+                        "the reconciler " + ledger.name() + " went from call " + lastCall + " back to " + callBefore);
+            }
+            lastCall = callAfter;
+            recordedSetbacks = seenSetbacks;
         }
 
         /** Starts what the committed transaction has begun. */

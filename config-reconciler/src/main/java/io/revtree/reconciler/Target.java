@@ -3,6 +3,7 @@ package io.revtree.reconciler;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigView;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,16 @@ public interface Target<M extends Message> {
      * @return the view, whose paths begin at the root
      */
     ConfigView view();
+
+    /**
+     * Returns the nodes that this node or one below it refers to, for reading them through {@link #view}. The target is due again
+     * when a change of the schema gives it other references.
+     *
+     * @return their paths, each once; none for a removed target and in a tree without rules
+     */
+    default List<String> references() {
+        return List.of();
+    }
 
     /**
      * Returns the commit that all reads of this call see.

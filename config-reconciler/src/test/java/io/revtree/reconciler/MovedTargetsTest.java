@@ -2,12 +2,15 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.status.Deadline;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -168,6 +171,32 @@ class MovedTargetsTest extends Campuses {
     }
 
     @Test
+    void aMergeWithADeadlineAndItsRollbackMoveAlsoWithEdits() {
+        ConfigBranch work = root.branch("work", "main");
+        commit(work, "m>a");
+        commit(work, "~a");
+        root.with(CommitOptions.standard().deadline(new Deadline(Duration.ofHours(1), null)))
+                .merge("work");
+        assertThat(settled()).containsExactly("-m>a", "a<m");
+
+        root.confirmations().rollback("main");
+        assertThat(settled()).containsExactly("-a>m", "m<a");
+    }
+
+    @Test
+    void aPruneHidesNoMoveFromAStoppedReconciler() {
+        running.close();
+        commit(root, "m>a");
+        commit(root, "~a");
+        root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
+        root.collectGarbage();
+
+        run(closing(ConfigRoot.load(store, Campus.getDefaultInstance())));
+
+        assertThat(settled()).containsExactly("-m>a", "a<m");
+    }
+
+    @Test
     void targetsMoveWithTheirAncestor() {
         root.move("/sites/a", "/sites/0");
 
@@ -256,6 +285,23 @@ class MovedTargetsTest extends Campuses {
         root.reconcilers().retryAll("push");
 
         assertThat(settled()).containsExactly("n", "a", "-m", "a");
+    }
+
+    @Test
+    void aRestoredNodeIsAppliedAgainAfterTheRemovalThatItHasOvertaken() {
+        onRemoval(target -> {
+            throw new IOException("unreachable");
+        });
+        commit(root, "m>a");
+        commit(root, "-a");
+        awaitState(root, "m", State.RETRYING);
+        root.revert("main");
+        awaitState(root, "a", State.APPLIED);
+
+        onRemoval(target -> {});
+        root.reconcilers().retryAll("push");
+
+        assertThat(settled()).containsExactly("a", "-m", "a");
     }
 
     @Test

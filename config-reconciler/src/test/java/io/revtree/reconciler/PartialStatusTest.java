@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Targets outside of a region are neither listed, nor counted, nor retried. */
+/** Targets outside of a region are neither listed, nor counted, nor retried, but a commit has not arrived without them. */
 class PartialStatusTest extends Campuses {
 
     @ParameterizedTest
@@ -43,12 +43,67 @@ class PartialStatusTest extends Campuses {
                 .containsExactly(path("s3"));
         assertThat(own.arrivals("push", List.of("main~1", "main")))
                 .map(Arrival::waiting)
-                .containsExactly(0L, 1L);
+                .containsExactly(1L, 1L);
         assertThat(own.target("push", path("s0"))).isNull();
         assertThatThrownBy(() -> own.unsent("push", path("s0"))).isInstanceOf(ReconcilerException.class);
 
         assertThat(own.retry("push", "/")).isEqualTo(2);
         assertThat(status(root).due()).isEqualTo(3);
+    }
+
+    /** Returns a tree whose only switch has refused a change of the profile lab, and quoted it. */
+    private ConfigRoot refusedProfile() {
+        ConfigRoot root = create(1);
+        start(push(root), target -> {
+            if (target.view().get("/profiles/lab").equals(profile("lab", 9000))) {
+                throw new PermanentFailure("mtu 9000");
+            }
+        });
+        arrived(root);
+        root.put("/profiles/lab", profile("lab", 9000));
+        awaitState(root, "s0", TargetStatus.State.FAILED);
+        return root;
+    }
+
+    private static Reconcilers reading(ConfigRoot root, String... patterns) {
+        return root.reconcilers(root.head().region(List.of(patterns)));
+    }
+
+    @Test
+    void aHiddenTargetHoldsUpItsCommitAndTheLaterOnesOfThoseWhoSeeWhatItLacks() {
+        ConfigRoot root = refusedProfile();
+        root.put("/profiles/office", profile("office", 1400));
+        List<String> commits = List.of("main~2", "main~1", "main");
+
+        assertThat(reading(root, "/profiles/**").arrivals("push", commits))
+                .map(Arrival::isComplete)
+                .containsExactly(true, false, false);
+        assertThat(reading(root, "/profiles/office/**").arrivals("push", commits))
+                .map(Arrival::failing)
+                .containsExactly(0L, 1L, 0L);
+    }
+
+    @Test
+    void anErrorIsOnlyForThoseWhoSeeAllThatItsCallHasRead() {
+        ConfigRoot root = refusedProfile();
+
+        assertThat(reading(root, "/sites/**").targets("push", TargetQuery.ALL))
+                .map(TargetStatus::error)
+                .containsExactly("the error is for those who may read all that the call has read");
+        assertThat(reading(root, "/sites/**", "/profiles/lab").targets("push", TargetQuery.ALL))
+                .map(TargetStatus::error)
+                .containsExactly("mtu 9000");
+    }
+
+    @Test
+    void aRetryThatFailsAgainHasALaterLastAttempt() {
+        ConfigRoot root = refusedProfile();
+        var first = status(root, "s0").lastAttempt();
+
+        reading(root, "/sites/**").retryAll("push");
+
+        assertThat(awaitState(root, "s0", TargetStatus.State.FAILED).lastAttempt())
+                .isAfter(first);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The device of one target: its calls, what they wrote, and the promises that concern calls alone. */
@@ -111,6 +112,25 @@ final class Device {
 
     long callsSince(long time) {
         return calls.stream().filter(call -> call.began >= time).count();
+    }
+
+    /** Returns whether the removal of another device has just ended, and this one was added after that one's last state. */
+    boolean hasOvertaken(Device other) {
+        int lastState = -1;
+        for (Call call : other.calls) {
+            if (!call.configuration.equals(Network.BLANK)) {
+                lastState = call.commit;
+            } else if (other != this && call.ended != Long.MAX_VALUE && !isRecorded(call) && isAddedAfter(lastState)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isAddedAfter(int commit) {
+        return IntStream.range(0, calls.size())
+                .filter(i -> i == 0 || calls.get(i - 1).configuration.equals(Network.BLANK))
+                .anyMatch(i -> calls.get(i).commit > commit);
     }
 
     boolean hasOpenCall() {

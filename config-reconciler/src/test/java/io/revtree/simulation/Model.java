@@ -100,7 +100,8 @@ final class Model {
                 device.check(retry == null || device.callsSince(retry) > 0, "a retry is not followed by a call");
                 device.allowRepeat(false);
             } else if (scheduler.now() < Math.max(doubtfulUntil, retries.getOrDefault(device.path(), 0L))
-                    || device.hasUnrecordedLateCall()) {
+                    || device.hasUnrecordedLateCall()
+                    || devices.stream().anyMatch(device::hasOvertaken)) {
                 device.allowRepeat(true);
             }
             checkStatus(device);

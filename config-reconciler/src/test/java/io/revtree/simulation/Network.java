@@ -30,10 +30,15 @@ final class Network {
 
     static Voltha initial() {
         return Voltha.newBuilder()
-                .addLogicalDevices(LogicalDevice.newBuilder().setId("a").setRootDeviceId("p"))
-                .addLogicalDevices(LogicalDevice.newBuilder().setId("b").setRootDeviceId("list"))
+                .addLogicalDevices(device("a").setRootDeviceId("p"))
+                .addLogicalDevices(device("b").setRootDeviceId("list"))
                 .addAdapters(Adapter.newBuilder().setId("p"))
                 .build();
+    }
+
+    /** No two devices are alike, so that no commit is a move. */
+    private static LogicalDevice.Builder device(String key) {
+        return LogicalDevice.newBuilder().setId(key).setDatapathId(2L * (key.charAt(0) - 'a'));
     }
 
     /** Returns the configuration that a state of the tree wants for a device. */
@@ -99,18 +104,13 @@ final class Network {
                             .setVersion(any(List.of("", "2"), random))
                             .build());
         } else if (!edits.exists(path) || random.nextInt(3) == 0) {
-            edits.put(
-                    path,
-                    LogicalDevice.newBuilder()
-                            .setId(key)
-                            .setRootDeviceId(any(READS, random))
-                            .build());
+            edits.put(path, device(key).setRootDeviceId(any(READS, random)).build());
         } else if (random.nextBoolean()) {
             LogicalDevice unused = edits.edit(
                     path,
                     LogicalDevice.class,
                     old -> old.toBuilder()
-                            .setDatapathId(1 - old.getDatapathId())
+                            .setDatapathId(1 ^ old.getDatapathId())
                             .build());
         } else if (edits.exists(path + "/ports/1")) {
             edits.remove(path + "/ports/1");

@@ -59,6 +59,10 @@ final class AllowedDifferences {
             // The exception: the approvals that a partly readable proposal lacks.
             text = text.replaceAll(",\"approvals_missing\":\\d+", "");
         }
+        if (request.names("arrival")) {
+            // The exception: the hidden targets that wait for a commit.
+            text = text.replaceAll(",\"(targets|waiting|failing|complete)\":[^,}]*", "");
+        }
         // Sealing is random.
         return request.names("seal") ? text.replaceAll("(\"sealed\": ?\")[^\"]*", "$1") : text;
     }

@@ -163,7 +163,8 @@ record RemoteReconcilers(Connection connection, Answers answers) implements Reco
                 time(target, "due_since"),
                 (int) Answers.number(target, "attempts"),
                 Answers.textOrNull(target, "error"),
-                time(target, "next_try"));
+                time(target, "next_try"),
+                time(target, "last_attempt"));
     }
 
     private static Arrival readArrival(JsonObject arrival) {

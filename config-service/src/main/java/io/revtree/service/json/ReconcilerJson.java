@@ -56,6 +56,7 @@ public final class ReconcilerJson {
         out.name("attempts").value(target.attempts());
         text(out, "error", target.error());
         text(out, "next_try", target.nextTry());
+        text(out, "last_attempt", target.lastAttempt());
     }
 
     /**
