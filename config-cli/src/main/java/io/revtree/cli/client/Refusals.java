@@ -156,6 +156,9 @@ record Refusals(String server, Answers answers) {
                 + (status < 0 ? "" : " " + status) + "; " + remedy;
         // A proxy also gives up on a server that has done its work.
         boolean isRefused = status / 100 == 4 || status == 503;
-        return request.isWrite() && !isRefused ? unknownOutcome(message, null) : new StoreException(message);
+        if (request.isWrite() && !isRefused) {
+            return unknownOutcome(message, null);
+        }
+        return status >= 502 && status <= 504 ? new StoreUnavailableException(message) : new StoreException(message);
     }
 }

@@ -14,9 +14,12 @@ import io.revtree.service.request.TimeText;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
+import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,6 +44,7 @@ public final class StatusCommand extends ReconcilerCommand {
 
     private static final String TIMEOUT = "5m";
     private static final Duration TIMEOUT_MAX = Duration.ofDays(365);
+    private static final long OUTAGE_PAUSE_MILLIS = 500;
 
     @Parameters(arity = "0..1", paramLabel = "RECONCILER", description = "The name of one reconciler; by default all.")
     private @Nullable String name;
@@ -67,6 +71,10 @@ public final class StatusCommand extends ReconcilerCommand {
             description = "Print a JSON object for each reconciler, or with --pending for each target.")
     private boolean isJson;
 
+    // Kept when a wait begins again after an outage:
+    private final Set<String> printed = new HashSet<>();
+    private @Nullable Commit awaited;
+
     @Override
     protected boolean isPaged() {
         return isPending && revision == null;
@@ -75,22 +83,47 @@ public final class StatusCommand extends ReconcilerCommand {
     @Override
     protected void run(Output out) {
         Duration longest = longestWait();
+        try {
+            reportDespiteOutages(out, System.nanoTime() + longest.toNanos());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFault("the wait was interrupted", e);
+        }
+    }
+
+    /** A wait begins again if the store or the server is away, until its time is over. */
+    private void reportDespiteOutages(Output out, long endNanos) throws InterruptedException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                report(out, endNanos);
+                return;
+            } catch (StoreUnavailableException e) {
+                if (revision == null || endNanos - System.nanoTime() <= 0) {
+                    throw e;
+                } else if (isFirst) {
+                    note("trying again for up to " + timeoutText() + ": " + e.getMessage());
+                }
+                Thread.sleep(OUTAGE_PAUSE_MILLIS);
+            }
+        }
+    }
+
+    private void report(Output out, long endNanos) throws InterruptedException {
         try (TreeConnection tree = openToRead()) {
+            if (revision != null && awaited == null) {
+                awaited = tree.at(revision).commit();
+            }
             Reconcilers reconcilers = tree.service().reconcilers();
             List<ReconcilerStatus> selected = name == null
                     ? reconcilers.list().stream().filter(this::isSelected).toList()
                     : List.of(named(reconcilers, name));
             StatusLines lines = new StatusLines(reconcilers, out, isPending, isJson);
-            List<String> missing = revision == null
-                    ? show(selected, lines)
-                    : await(tree.service(), selected, tree.at(revision).commit(), longest, lines);
+            List<String> missing =
+                    awaited == null ? show(selected, lines) : await(tree.service(), selected, awaited, endNanos, lines);
             if (!missing.isEmpty()) {
                 out.flush();
                 throw new CommandFault(String.join("; ", missing));
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFault("the wait was interrupted", e);
         }
     }
 
@@ -113,9 +146,8 @@ public final class StatusCommand extends ReconcilerCommand {
 
     /** Waits for a commit, prints the reconcilers that have it, and returns a phrase for each one that it has not reached. */
     private List<String> await(
-            TreeService service, List<ReconcilerStatus> selected, Commit commit, Duration longest, StatusLines lines)
+            TreeService service, List<ReconcilerStatus> selected, Commit commit, long endNanos, StatusLines lines)
             throws InterruptedException {
-        long began = System.nanoTime();
         Reconcilers reconcilers = service.reconcilers();
         String id = commit.id().toString();
         List<String> names = new ArrayList<>();
@@ -141,8 +173,12 @@ public final class StatusCommand extends ReconcilerCommand {
         }
         List<String> missing = new ArrayList<>();
         for (String each : names) {
-            Arrival arrival = reconcilers.await(each, id, longest.minusNanos(System.nanoTime() - began));
-            lines.print(reconcilers.status(each), arrival);
+            Arrival arrival = reconcilers.await(each, id, Duration.ofNanos(endNanos - System.nanoTime()));
+            ReconcilerStatus status = reconcilers.status(each);
+            if (!printed.contains(each)) {
+                lines.print(status, arrival);
+                printed.add(each);
+            }
             CommitId rollback = arrival.takenBackBy();
             if (rollback != null) {
                 missing.add(each + ": " + shortId + " was taken back by commit " + CommitLines.shortId(rollback) + "; "
@@ -152,6 +188,9 @@ public final class StatusCommand extends ReconcilerCommand {
                         + (arrival.isOnBranch()
                                 ? " has not arrived at " + Text.count(arrival.waiting(), "target", "targets")
                                         + " within " + timeoutText()
+                                        + (arrival.targets() > status.targets()
+                                                ? ", counting those that you cannot see"
+                                                : "")
                                 : " is not on its branch any more"));
             }
         }
