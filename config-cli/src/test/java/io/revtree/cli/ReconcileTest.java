@@ -19,6 +19,8 @@ import io.revtree.store.KvStores;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -172,6 +174,78 @@ class ReconcileTest {
         assertThat(call.asMap())
                 .containsAllEntriesOf(
                         JsonParser.parseString(expected).getAsJsonObject().asMap());
+    }
+
+    @Test
+    void aChangeOfTheDeclaredReferencesMakesJustTheTargetsDueThatItConcerns() {
+        cli.run("schema", "--refers-to", "lab.Port.profile=");
+        try (RunningCommand push = start("/switches/*", RECORD, "--refs", "--concurrency", "1")) {
+            awaitArrival(push);
+            cli.run("schema", "--refers-to", "lab.Port.profile=/profiles");
+            awaitArrival(push);
+        }
+
+        assertThat(calls())
+                .map(call -> call.get("path").getAsString()
+                        + call.getAsJsonObject("reads").keySet())
+                .containsExactly(
+                        "/switches/a[/profiles/office]",
+                        "/switches/b[/profiles/guest]",
+                        "/switches/a[/profiles/office, /profiles/guest]");
+    }
+
+    @Test
+    @Tag("ci")
+    void metricsAndHealthAreServed() {
+        root.branch("lab", "main");
+        try (RunningCommand push = start("/switches/*", "true", "--listen", "0", "--branch", "lab")) {
+            awaitArrival(push);
+            String port = push.printed().replaceFirst("(?s).*at port (\\d+).*", "$1");
+            push.await(() -> get(port, "/metrics").contains("revtree_reconciler_"));
+            assertThat(get(port, "/readyz")).contains(" 200 ");
+            assertThat(cli.run("reconcile", "other", "/switches/*", "--listen", port, "--", "true")
+                            .err())
+                    .contains("cannot listen at " + port);
+
+            root.deleteBranch("lab");
+
+            push.await(() -> get(port, "/readyz").contains(" 503 "));
+            assertThat(get(port, "/healthz")).contains(" 200 ");
+        }
+    }
+
+    private static String get(String port, String path) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port))) {
+            socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aWaitOutlastsTheRestartOfItsServer() throws IOException {
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        String token = cli.file("token", tokens.add("ci", Role.READ)).toString();
+        int port;
+        try (RevtreeServer server =
+                TestServers.builder(root).tokens(tokens).port(0).start()) {
+            port = server.uri().getPort();
+        }
+        try (RunningCommand push = start("/switches/*", "true")) {
+            awaitArrival(push);
+        }
+        try (RunningCommand wait =
+                cli.start("status", "--wait", "main", "--server", "http://127.0.0.1:" + port, "--token-file", token)) {
+            wait.awaitPrinted("trying again for up to 5m");
+            try (RevtreeServer server =
+                    TestServers.builder(root).tokens(tokens).port(port).start()) {
+                assertThat(wait.awaitExit())
+                        .as("the exit code with %s", server.uri())
+                        .isZero();
+            }
+        }
     }
 
     @Test

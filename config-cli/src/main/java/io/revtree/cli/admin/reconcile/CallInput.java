@@ -5,12 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigView;
-import io.revtree.FoundNode;
-import io.revtree.Reference;
 import io.revtree.json.JsonCodec;
 import io.revtree.reconciler.Target;
 import io.revtree.service.TreeService;
@@ -19,13 +15,11 @@ import io.revtree.service.root.RootService;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON object that a program gets on stdin for one call. docs/guides/reconcilers.md lists its members. Thread-safe. */
 final class CallInput {
 
-    private final ConfigRoot root;
     private final JsonCodec codec;
     private final boolean readsReferences;
 
@@ -41,7 +35,6 @@ final class CallInput {
      */
     CallInput(ConfigRoot root, List<String> paths, boolean readsReferences) {
         TreeService service = new RootService(root, false);
-        this.root = root;
         this.codec = service.codec();
         this.readsReferences = readsReferences;
         TreeState head = service.at(null);
@@ -77,22 +70,10 @@ final class CallInput {
     private JsonObject reads(Target<Message> target) {
         JsonObject reads = new JsonObject();
         shared.forEach((path, isContainer) -> reads.add(path, read(target.view(), path, isContainer)));
-        if (readsReferences && !target.isRemoved()) {
-            referred(target).forEach(path -> reads.add(path, read(target.view(), path, false)));
+        if (readsReferences) {
+            target.references().forEach(path -> reads.add(path, read(target.view(), path, false)));
         }
         return reads;
-    }
-
-    /** Returns the nodes that a target or a node below it refers to. They follow from the target, so this read is not recorded. */
-    private List<String> referred(Target<Message> target) {
-        ConfigSnapshot state = root.at(target.commit().toString());
-        String below = ConfigPath.parse(target.path()).isRoot() ? "/**" : target.path() + "/**";
-        try (Stream<FoundNode> nodes = state.find(below)) {
-            return nodes.flatMap(node -> state.referencesFrom(node.path()).stream())
-                    .map(Reference::target)
-                    .distinct()
-                    .toList();
-        }
     }
 
     private JsonElement read(ConfigView view, String path, boolean isContainer) {

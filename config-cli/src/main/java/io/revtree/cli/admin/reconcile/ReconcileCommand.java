@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.Registration;
 import io.revtree.Schema;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.OpenTree;
@@ -97,6 +98,12 @@ public final class ReconcileCommand extends ServiceCommand {
                     + " targets due that refer to it.")
     private boolean readsReferences;
 
+    @Option(
+            names = "--listen",
+            paramLabel = "[HOST:]PORT",
+            description = "Serve /metrics, /healthz and /readyz, without a token; the host is by default 127.0.0.1.")
+    private @Nullable String address;
+
     @Option(names = "--forget", description = "Delete all records of the reconciler, which must not be running.")
     private boolean forgets;
 
@@ -133,15 +140,18 @@ public final class ReconcileCommand extends ServiceCommand {
         note(name + " is forgotten; a reconciler with this name calls every target again");
     }
 
+    @SuppressWarnings("try") // the gauges only need closing
     private void reconcile(String targets, StoreAddress store) {
         if (options.isSealed() && keyFile.isGiven()) {
             throw usage("--sealed reveals nothing; leave out --key-file");
         }
         Map<String, String> environment = ProgramEnvironment.of(terminal().environment(), store.url());
-        UserProgram program = new UserProgram(command, environment);
+        UserProgram program = new UserProgram(command, environment, options.timeout());
         Keyring keyring = options.isSealed() ? null : keyFile.read(terminal());
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
-                OpenTree tree = open(store, keyring)) {
+                Monitoring monitoring = address == null ? null : new Monitoring(address);
+                OpenTree tree =
+                        open(store, keyring, monitoring == null ? new ConfigObserver() {} : monitoring.newObserver())) {
             ConfigRoot root = tree.root();
             Schema schema = root.head().schema();
             if (readsReferences && !schema.hasRules()) {
@@ -153,9 +163,13 @@ public final class ReconcileCommand extends ServiceCommand {
             }
             ProgramCalls calls = new ProgramCalls(new CallInput(root, reads, readsReferences), this::log);
             Reconciler.Builder<Message> builder = Reconciler.builder(root, name, targets, Message.class);
-            options.applyTo(builder, observer -> calls.driftCheck(new UserProgram(List.of(observer), environment)));
-            try (Reconciler reconciler = builder.start(calls.driver(program))) {
-                log("started for " + targets + " on the branch " + root.name());
+            options.applyTo(
+                    builder,
+                    observer -> calls.driftCheck(new UserProgram(List.of(observer), environment, options.timeout())));
+            try (Reconciler reconciler = builder.start(calls.driver(program));
+                    Registration unused = monitoring == null ? null : monitoring.watch(root, reconciler)) {
+                log("started for " + targets + " on the branch " + root.name()
+                        + (monitoring == null ? "" : ", with metrics and health at port " + monitoring.port()));
                 if (keyring == null
                         && !options.isSealed()
                         && !schema.secretFields().isEmpty()) {
@@ -172,10 +186,10 @@ public final class ReconcileCommand extends ServiceCommand {
         }
     }
 
-    private OpenTree open(StoreAddress store, @Nullable Keyring keyring) {
+    private OpenTree open(StoreAddress store, @Nullable Keyring keyring, ConfigObserver observer) {
         String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
         try {
-            return OpenTree.load(store.urlToWrite(), branch, "", keyring, new ConfigObserver() {});
+            return OpenTree.load(store.urlToWrite(), branch, "", keyring, observer);
         } catch (StoreUnavailableException e) {
             // RocksDB's advice for a store that a server holds is --server, which a reconciler refuses.
             String instead = "--store 'http://HOST:PORT?token=${env:REVTREE_TOKEN}' as an admin";

@@ -24,7 +24,7 @@ final class ReconcilerOptions {
             paramLabel = "TIME",
             converter = Time.class,
             description = "Kill a command with its children after this time; by default 30s.")
-    private @Nullable Duration timeout;
+    private Duration timeout = Duration.ofSeconds(30);
 
     @Option(
             names = "--backoff",
@@ -76,6 +76,10 @@ final class ReconcilerOptions {
 
     @Option(names = "--repair", description = "Run the command for a target that has drifted, instead of reporting it.")
     private boolean repairs;
+
+    Duration timeout() {
+        return timeout;
+    }
 
     boolean isSealed() {
         return isSealed;

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,9 @@ final class UserProgram {
     private static final int SIGNALS = 128;
 
     private final List<String> command = new ArrayList<>();
+    private final List<String> launcher;
     private final Map<String, String> environment;
+    private final Duration timeout;
 
     /**
      * The end of one run.
@@ -44,15 +47,16 @@ final class UserProgram {
      *
      * @param words its name or path, and its arguments
      * @param environment all variables that it gets
+     * @param timeout the time after which the caller interrupts a run, and the {@link Watchdog} ends it otherwise
      * @throws CommandFault if it cannot be started
      */
-    UserProgram(List<String> words, Map<String, String> environment) {
+    UserProgram(List<String> words, Map<String, String> environment, Duration timeout) {
+        this.timeout = timeout;
         this.environment = Map.copyOf(environment);
         // A session of its own marks the orphans of a run, and keeps Ctrl-C from ending it before its grace.
         Path setsid = onPath("setsid");
-        if (setsid != null) {
-            command.add(setsid.toString());
-        }
+        this.launcher = setsid == null ? List.of() : List.of(setsid.toString());
+        command.addAll(launcher);
         command.add(startable(words.get(0)).toString());
         command.addAll(words.subList(1, words.size()));
     }
@@ -122,6 +126,7 @@ final class UserProgram {
      *
      * @throws InterruptedException if the thread is interrupted; the program and its {@link ProcessFamily} have then ended
      */
+    @SuppressWarnings("try") // the watchdog only needs closing
     Exit run(String input) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
@@ -130,7 +135,8 @@ final class UserProgram {
             throw new InterruptedException();
         }
         Process process = builder.start();
-        try {
+        // The program gets its input only once it is watched.
+        try (Watchdog unused = new Watchdog(launcher, process, timeout, environment)) {
             feed(process, input);
             return await(process);
         } catch (Throwable e) {

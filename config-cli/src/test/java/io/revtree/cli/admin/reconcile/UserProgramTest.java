@@ -8,14 +8,18 @@ import io.revtree.cli.admin.reconcile.UserProgram.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(OS.WINDOWS)
 class UserProgramTest {
@@ -23,16 +27,30 @@ class UserProgramTest {
     /** More than a pipe holds. */
     private static final String LARGE = "x".repeat(1 << 20);
 
+    private static final Duration NEVER = Duration.ofMinutes(10);
+
+    /** A script that notes its own process, a child, an orphan in another group and a child in another session. */
+    private static final String FAMILY = """
+            cd "$0"
+            cat
+            sleep 600 & echo $! >>all
+            (timeout 600 sleep 600 & echo $! >>all)
+            setsid sleep 600 & echo $! >>all
+            echo $$ >>all
+            mv all pids
+            wait
+            """;
+
     @TempDir
     private Path folder;
 
     private UserProgram script(String text) {
-        return new UserProgram(List.of("sh", "-c", "cd \"$0\"\n" + text, folder.toString()), Map.of());
+        return new UserProgram(List.of("sh", "-c", "cd \"$0\"\n" + text, folder.toString()), Map.of(), NEVER);
     }
 
     @Test
     void argumentsReachTheProgramAsTheyAre() throws Exception {
-        assertThat(new UserProgram(List.of("echo", "$HOME", "*", "a;b"), Map.of()).run(""))
+        assertThat(new UserProgram(List.of("echo", "$HOME", "*", "a;b"), Map.of(), NEVER).run(""))
                 .isEqualTo(new Exit(0, "$HOME * a;b"));
     }
 
@@ -107,6 +125,39 @@ class UserProgramTest {
                 .allSatisfy(pid -> assertThat(isRunning(pid)).as(pid).isFalse());
     }
 
+    /** A process that runs {@link #FAMILY} in a folder, and never enforces the time-out itself. */
+    static final class Caller {
+        public static void main(String[] args) throws Exception {
+            new UserProgram(List.of("sh", "-c", FAMILY, args[0]), Map.of(), Duration.parse(args[1])).run("");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @EnabledOnOs(OS.LINUX)
+    @Tag("ci")
+    void aRunEndsWithItsCallerOrAtItsTimeOut(boolean isCallerKilled) throws IOException {
+        Process caller = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Caller.class.getName(),
+                        folder.toString(),
+                        (isCallerKilled ? NEVER : Duration.ofSeconds(2)).toString())
+                .start();
+        try {
+            RunningCommand.await(() -> Files.exists(folder.resolve("pids")), () -> "the script forks");
+            List<String> pids = Files.readAllLines(folder.resolve("pids"));
+            if (isCallerKilled) {
+                caller.destroyForcibly();
+            }
+
+            RunningCommand.await(() -> pids.stream().noneMatch(UserProgramTest::isRunning), () -> pids + " end");
+        } finally {
+            caller.destroyForcibly();
+        }
+    }
+
     private static boolean isRunning(String pid) {
         try {
             return !Files.readString(Path.of("/proc", pid, "stat")).matches("(?s).*\\) [ZX] .*");
@@ -132,7 +183,7 @@ class UserProgramTest {
     }
 
     private static void assertRefused(String program, String reason) {
-        assertThatThrownBy(() -> new UserProgram(List.of(program), Map.of()))
+        assertThatThrownBy(() -> new UserProgram(List.of(program), Map.of(), NEVER))
                 .hasMessageContainingAll("'" + program + "' cannot be started", reason);
     }
 
