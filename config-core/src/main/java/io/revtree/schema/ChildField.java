@@ -1,6 +1,8 @@
 package io.revtree.schema;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.wire.Canonical;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -93,6 +95,11 @@ public final class ChildField {
      */
     public KeyShape key() {
         return key;
+    }
+
+    /** Returns the key in a child of a container with keys, whose path is for errors. */
+    public Key keyOf(Message child, String path) {
+        return key.keyOf(Canonical.encode(type.shape(), child.toByteArray()), path);
     }
 
     /** Returns the type of the children. */

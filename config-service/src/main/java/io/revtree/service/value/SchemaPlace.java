@@ -9,7 +9,6 @@ import io.revtree.schema.Declarations;
 import io.revtree.schema.Key;
 import io.revtree.schema.NodeType;
 import io.revtree.schema.TreeSchema;
-import io.revtree.wire.Canonical;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +42,6 @@ public record SchemaPlace(NodeType type, @Nullable ChildField field) {
      * @param name the name of the child in errors
      */
     public static Key keyOf(ChildField container, Message child, int position, String name) {
-        return container.key().isPosition()
-                ? Key.ofPosition(position)
-                : container.key().keyOf(Canonical.encode(container.type().shape(), child.toByteArray()), name);
+        return container.key().isPosition() ? Key.ofPosition(position) : container.keyOf(child, name);
     }
 }
