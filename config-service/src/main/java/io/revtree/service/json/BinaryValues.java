@@ -4,14 +4,11 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Schema;
+import io.revtree.service.request.SchemaId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -35,9 +32,6 @@ public final class BinaryValues implements TreeJson.NodeWriter {
     /** The header with the ids of the schemas that the client has, separated by commas. */
     public static final String KNOWN_HEADER = "Revtree-Schemas";
 
-    /** Size up to which a copy of a node is cheaper than the buffers of a stream. */
-    private static final int COPIED_BYTES_MAX = 8 << 10;
-
     private final Function<Descriptor, Schema> schemaOf;
     private final Set<String> known;
     private final Map<Descriptor, String> ids = new HashMap<>();
@@ -58,7 +52,7 @@ public final class BinaryValues implements TreeJson.NodeWriter {
         Descriptor type = node.getDescriptorForType();
         out.beginObject();
         out.name("@type").value(type.getFullName());
-        if (out.name("@base64") instanceof RawJsonWriter raw && node.getSerializedSize() > COPIED_BYTES_MAX) {
+        if (out.name("@base64") instanceof RawJsonWriter raw) {
             raw.base64Value(node);
         } else {
             out.value(Base64.getEncoder().encodeToString(node.toByteArray()));
@@ -76,22 +70,12 @@ public final class BinaryValues implements TreeJson.NodeWriter {
     public String schemaMembers(JsonWriter out, Schema schema) throws IOException {
         String root = schema.root().getFullName();
         byte[] files = schema.files().toByteArray();
-        String id = id(root, files);
+        String id = SchemaId.of(root, files);
         out.name("@schema").value(id);
         if (known.add(id)) {
             out.name("@root").value(root);
             out.name("@files").value(Base64.getEncoder().encodeToString(files));
         }
         return id;
-    }
-
-    private static String id(String root, byte[] files) {
-        try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
-            hash.update((root + "\n").getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash.digest(files));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
     }
 }

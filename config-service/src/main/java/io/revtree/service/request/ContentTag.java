@@ -1,6 +1,11 @@
 package io.revtree.service.request;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.RevisionId;
+import io.revtree.Schema;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -8,14 +13,31 @@ import org.jspecify.annotations.Nullable;
  * The entity tag of a node or a container: the hash of what an answer showed, and the depth of that answer.
  *
  * @param depth the levels of children that the answer showed; -1 for all
- * @param content the hash
+ * @param content the hash of the stored bytes, which is all that a conditional write compares
+ * @param schema the hash of the schema, which gives the same bytes other names; empty in the tags of releases up to 0.3
  */
-public record ContentTag(int depth, RevisionId content) {
+public record ContentTag(int depth, RevisionId content, String schema) {
 
     private static final String ALL = "all";
 
     /** A proxy that compresses a response marks its tag as weak, or adds the name of the coding. */
     private static final Pattern ADDED = Pattern.compile("^(W/)?\"|(--?(gzip|br|deflate|zstd))?\"?$");
+
+    private static final int SCHEMA_DIGITS = 16;
+
+    /** The hashes of schemas by their root types, since each one is computed from all files. */
+    private static final Map<Descriptor, String> SCHEMAS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** Returns the tag of content that is shown by a schema. */
+    public static ContentTag of(int depth, RevisionId content, Schema schema) {
+        return new ContentTag(
+                depth,
+                content,
+                SCHEMAS.computeIfAbsent(
+                        schema.root(),
+                        root -> SchemaId.of(root.getFullName(), schema.files().toByteArray())
+                                .substring(0, SCHEMA_DIGITS)));
+    }
 
     /** Returns any entity tag without its quotes, and without what proxies add to it. */
     public static String bare(String tag) {
@@ -24,15 +46,16 @@ public record ContentTag(int depth, RevisionId content) {
 
     /** Returns the tag with this text; null for a text that the service never gives. */
     public static @Nullable ContentTag parse(String text) {
-        int dash = text.indexOf('-');
-        if (dash < 0) {
+        String[] parts = text.split("-", 3);
+        if (parts.length < 2 || (parts.length == 3 && parts[2].length() != SCHEMA_DIGITS)) {
             return null;
         }
         try {
-            String depth = text.substring(0, dash);
+            String depth = parts[0];
             return new ContentTag(
                     depth.equals(ALL) ? -1 : Integer.parseUnsignedInt(depth),
-                    RevisionId.parse(text.substring(dash + 1)));
+                    RevisionId.parse(parts[1]),
+                    parts.length == 3 ? parts[2] : "");
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -41,6 +64,6 @@ public record ContentTag(int depth, RevisionId content) {
     /** Returns the text of the tag, without quotes. */
     @Override
     public String toString() {
-        return (depth < 0 ? ALL : String.valueOf(depth)) + '-' + content;
+        return (depth < 0 ? ALL : String.valueOf(depth)) + '-' + content + (schema.isEmpty() ? "" : '-' + schema);
     }
 }

@@ -102,7 +102,10 @@ class SnapshotState implements TreeState {
 
     @Override
     public ContentTag tag(String path, int depth) {
-        return new ContentTag(depth, reading(path).revision(path, depth));
+        return ContentTag.of(
+                depth,
+                reading(path).revision(path, depth),
+                root.schemaOf(snapshot.get("/").getDescriptorForType()));
     }
 
     @Override
