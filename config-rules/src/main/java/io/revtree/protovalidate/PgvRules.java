@@ -45,6 +45,10 @@ final class PgvRules {
                 }
             }
         });
+        if (rules.getString().getEmail()) {
+            rules.getStringBuilder().clearEmail();
+            rules.addAllCel(PgvEmail.RULES);
+        }
         if (rules.getString().hasWellKnownRegex()
                 && rules.getString().hasStrict()
                 && !rules.getString().getStrict()) {
@@ -58,8 +62,9 @@ final class PgvRules {
     /** Returns the rules of a field, given as a message of {@link #TYPE}. */
     static FieldAnnotation translate(Message old, FieldDescriptor field) {
         PgvRules translated = new PgvRules(old);
-        if (field.getRealContainingOneof() != null || field.isRepeated()) {
+        if (field.getContainingOneof() != null || field.isRepeated()) {
             // PGV asks for a message only once its case of the oneof is chosen, or its element exists.
+            // An optional field of proto3 is a oneof of its own.
             translated.rules.clearRequired();
         }
         return new FieldAnnotation(translated.rules.build(), translated.skipsEmpty, translated.skipsContent);

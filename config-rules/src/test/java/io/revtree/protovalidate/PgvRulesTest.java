@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.protovalidate.samples.ProxyProtos.Proxy;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -59,10 +60,35 @@ class PgvRulesTest {
             ignored { }                     |
             both: 'a'                       | both string.min_len
             both: 'bbb'                     | both string.prefix
+            spare { }                       | spare.prefix string.min_len
+            mail: 'a@b.example'             |
+            mail: 'Jo Li <a@b.example>'     |
+            mail: '"Li, Jo" <a@b.example>'  |
+            mail: '"a b"@b.example'         |
+            mail: 'a@b.example (Jo)'        |
+            mail: 'Jo <a@b.example'         | mail string.email
+            mail: 'a..b@b.example'          | mail string.email
+            mail: 'a@-b.example'            | mail string.email
+            mail: 'a'                       | mail string.email
+            mail: ''                        | mail string.email_empty
+            copies: ['', 'J <a@b>', 'a']    | copies[2] string.email
+            sender { value: 'J <a@b>' }     |
+            sender { value: 'a' }           | sender string.email
             """)
     void aValueIsJudgedAsPgvJudgesIt(String fields, @Nullable String broken) {
         assertThat(Samples.brokenBy(
                         TREE, VALID.toBuilder().mergeFrom(proxy(fields)).build()))
                 .isEqualTo(broken == null ? List.of() : List.of(broken));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 63, 1, true", "65, 1, 1, false", "1, 64, 1, false", "62, 63, 3, true", "63, 63, 3, false"})
+    void theLengthsInAnEmailAddressAreLimited(int local, int label, int labels, boolean isValid) {
+        String address = "x".repeat(local) + "@" + String.join(".", Collections.nCopies(labels, "y".repeat(label)));
+
+        for (String mail : List.of(address, "Jo <" + address + ">")) {
+            assertThat(Samples.brokenBy(TREE, VALID.toBuilder().setMail(mail).build()))
+                    .isEqualTo(isValid ? List.of() : List.of("mail string.email"));
+        }
     }
 }
