@@ -137,8 +137,12 @@ public final class TreeRules {
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
             TreeState earlier = new TreeState(before, after.line() + ValueIndex.EARLIER);
-            changes.accept(pair ->
-                    find(pair.reversed(), earlier, found -> all.add(found, types, identity(found, after.tree()))));
+            AtomicLong stepsBack = ValueRules.spareSteps();
+            changes.accept(pair -> find(
+                    pair.reversed(),
+                    earlier,
+                    stepsBack,
+                    found -> all.add(found, types, identity(found, after.tree()))));
             return all;
         });
         // 3. Check each changed node, and the unchanged ones that refer to a removed one.
@@ -147,8 +151,9 @@ public final class TreeRules {
                 report(found, out);
             }
         };
+        AtomicLong steps = ValueRules.spareSteps();
         changes.accept(pair -> {
-            find(pair, after, unlessOld);
+            find(pair, after, steps, unlessOld);
             references.checkRemoval(pair, before, after, unlessOld);
         });
     }
@@ -171,11 +176,11 @@ public final class TreeRules {
     }
 
     private void findAll(TreeState state, Consumer<Finding> out) {
-        compiled().walk().between(null, state.tree(), pair -> find(pair, state, out));
+        compiled().walk().between(null, state.tree(), pair -> find(pair, state, ValueRules.spareSteps(), out));
     }
 
-    private void find(NodePair pair, TreeState state, Consumer<Finding> out) {
-        compiled().values().check(pair, out);
+    private void find(NodePair pair, TreeState state, AtomicLong spareSteps, Consumer<Finding> out) {
+        compiled().values().check(pair, spareSteps, out);
         references.check(pair, state.tree(), out);
         unique.check(pair, state, out);
     }

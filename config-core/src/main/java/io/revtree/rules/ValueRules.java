@@ -14,10 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** The rules on the values of single nodes, which the module {@code config-rules} compiles. Thread-safe. */
 final class ValueRules {
+
+    /** Changing this number would let processes of two releases judge a commit differently. */
+    private static final long SPARE_STEPS = 10_000_000;
+
+    /** The sealing of each node has its own steps, and needs only the rules on its secrets. */
+    private static final long SEALING_STEPS = 100_000;
 
     private final Map<String, NodeRules> byType;
 
@@ -37,12 +44,17 @@ final class ValueRules {
         this.byType = compiler.compile(schema.ruleSource());
     }
 
+    /** Returns the steps for the costly rules of one commit, or of one node in a check of a whole tree. */
+    static AtomicLong spareSteps() {
+        return new AtomicLong(SPARE_STEPS);
+    }
+
     boolean concern(NodeType type) {
         return byType.containsKey(type.fullName());
     }
 
     /** Checks the later state of a node, unless the rules see no difference to the earlier one. */
-    void check(NodePair pair, Consumer<Finding> out) {
+    void check(NodePair pair, AtomicLong spareSteps, Consumer<Finding> out) {
         Node node = pair.after();
         NodeRules rules = node == null ? null : byType.get(node.type().fullName());
         if (node == null || rules == null || (pair.keepsOwn() && keepsCounts(rules, pair))) {
@@ -50,7 +62,8 @@ final class ValueRules {
         }
         List<NodeRules.Breach> breaches = rules.check(
                 node.own(),
-                number -> count(node, Objects.requireNonNull(node.type().child(number))));
+                number -> count(node, Objects.requireNonNull(node.type().child(number))),
+                spareSteps);
         if (!breaches.isEmpty() && !isIgnored(pair.place())) {
             breaches.forEach(breach -> out.accept(new Finding(
                     pair.place(), node, breach.field(), breach.rule(), breach.message(), breach.values(), null)));
@@ -60,7 +73,9 @@ final class ValueRules {
     /** Returns the rules that own fields break at a place, as if the node had no children. */
     List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
         NodeRules rules = byType.get(place.type().fullName());
-        return rules == null || isIgnored(place) ? List.of() : rules.check(own, number -> 0);
+        return rules == null || isIgnored(place)
+                ? List.of()
+                : rules.check(own, number -> 0, new AtomicLong(SEALING_STEPS));
     }
 
     private static boolean keepsCounts(NodeRules rules, NodePair pair) {

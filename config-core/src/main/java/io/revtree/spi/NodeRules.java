@@ -2,6 +2,7 @@ package io.revtree.spi;
 
 import io.revtree.FieldPath;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 
 /** The rules on the values of one type of node. Thread-safe. */
@@ -26,6 +27,18 @@ public interface NodeRules {
      * @return the broken rules, in an order that only depends on the node
      */
     List<Breach> check(byte[] own, IntToLongFunction children);
+
+    /**
+     * Checks one node with a bound on the work. A rule that would exceed the bound is broken.
+     *
+     * @param own the encoded own fields
+     * @param children returns the number of children in the field with a number
+     * @param spareSteps the steps that rules may take beyond those in proportion to their values; the check subtracts what it uses
+     * @return the broken rules
+     */
+    default List<Breach> check(byte[] own, IntToLongFunction children, AtomicLong spareSteps) {
+        return check(own, children);
+    }
 
     /**
      * Returns whether a rule reads the presence or the number of the children in a field.

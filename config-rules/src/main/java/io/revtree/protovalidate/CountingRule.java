@@ -1,6 +1,5 @@
 package io.revtree.protovalidate;
 
-import build.buf.protovalidate.Validator;
 import build.buf.validate.Rule;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
@@ -11,7 +10,6 @@ import io.revtree.spi.NodeRules.Breach;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +31,7 @@ final class CountingRule {
     private final Probe probe;
 
     private CountingRule(
-            Rule rule,
-            Expression rewritten,
-            Descriptor node,
-            Set<FieldDescriptor> counted,
-            Supplier<Validator> validator) {
+            Rule rule, Expression rewritten, Descriptor node, Set<FieldDescriptor> counted, Library library) {
         this.counted = List.copyOf(counted);
         DescriptorProto.Builder type = DescriptorProto.newBuilder().setName("Counts");
         add(type, OWN, Probe.messageField(node));
@@ -51,7 +45,7 @@ final class CountingRule {
                 .setExpression(rewritten.text())
                 .setMessage(message)
                 .build();
-        probe = Probe.of(counts, counting, validator).compiled();
+        probe = library.probeOfVerified(counts, counting);
     }
 
     private static void add(DescriptorProto.Builder type, String name, FieldDescriptorProto.Builder field) {
@@ -64,7 +58,7 @@ final class CountingRule {
      * @throws Unenforceable if it reads more of children than their number
      */
     static @Nullable CountingRule ofMessage(
-            Rule rule, Descriptor node, Set<FieldDescriptor> children, Supplier<Validator> validator) {
+            Rule rule, Descriptor node, Set<FieldDescriptor> children, Library library) {
         Expression expression = new Expression(rule);
         Set<FieldDescriptor> counted = new LinkedHashSet<>();
         for (Expression.Use use : expression.uses()) {
@@ -88,7 +82,7 @@ final class CountingRule {
                                 + field.getName() + ")");
             }
         }
-        return counted.isEmpty() ? null : new CountingRule(rule, expression, node, counted, validator);
+        return counted.isEmpty() ? null : new CountingRule(rule, expression, node, counted, library);
     }
 
     /**
@@ -96,7 +90,7 @@ final class CountingRule {
      *
      * @throws Unenforceable if it reads more of the children than their number
      */
-    static CountingRule ofField(Rule rule, FieldDescriptor field, Supplier<Validator> validator) {
+    static CountingRule ofField(Rule rule, FieldDescriptor field, Library library) {
         Expression expression = new Expression(rule);
         for (Expression.Use use : expression.uses()) {
             if (!field.isRepeated() || use.field() != null || !use.function().equals("size")) {
@@ -105,7 +99,7 @@ final class CountingRule {
             expression.select(use, field.getName());
             expression.dropSize(use);
         }
-        return new CountingRule(rule, expression, field.getContainingType(), Set.of(field), validator);
+        return new CountingRule(rule, expression, field.getContainingType(), Set.of(field), library);
     }
 
     private static Unenforceable readsChildren(Rule rule, FieldDescriptor field, String allowed) {
@@ -131,6 +125,6 @@ final class CountingRule {
                 value.setField(counts.findFieldByNumber(i + 2), count);
             }
         }
-        return probe.judge(value.buildPartial(), place);
+        return probe.judge(value.buildPartial(), place, node.spareSteps());
     }
 }

@@ -78,6 +78,10 @@ final class Expression {
         return syntax.getExpr();
     }
 
+    boolean hasLoop() {
+        return nodes(Kind.CALL).anyMatch(node -> isLoop(node.expr().call()));
+    }
+
     /** Returns whether every result is written in the expression, as in {@code this < 1 ? 'too small' : ''}. */
     boolean returnsOnlyLiterals() {
         return isLiteral(root());

@@ -44,7 +44,7 @@ final class FieldChecks {
         return unlessExempt(List.of((subject, out) -> {
             Object value = subject.message().getField(field);
             if (!annotation.skipsEmpty() || !isEmpty(value)) {
-                out.addAll(rules.judge(value, placeIn(subject)));
+                out.addAll(rules.judge(value, placeIn(subject), subject.spareSteps()));
             }
         }));
     }
@@ -64,7 +64,7 @@ final class FieldChecks {
         refuseRulesOnContent();
         List<Check> checks = new ArrayList<>();
         for (Rule rule : FieldAnnotation.celRules(rules)) {
-            CountingRule counting = CountingRule.ofField(rule, field, library.validator());
+            CountingRule counting = CountingRule.ofField(rule, field, library);
             checks.add((subject, out) -> out.addAll(counting.judge(subject, placeIn(subject))));
         }
         if (rules.getRepeated().hasMinItems()) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,12 +49,14 @@ final class Library {
             Map.entry("UInt32Value", "uint32"),
             Map.entry("UInt64Value", "uint64"));
 
+    private final BareTypes types;
     private final Annotations annotations;
     private final Set<String> unstored;
     private final ExtensionRegistry predefined = ExtensionRegistry.newInstance();
     private final Supplier<Validator> shared = Suppliers.memoize(this::newValidator);
 
     Library(BareTypes types, Annotations annotations, Set<String> unstored) {
+        this.types = types;
         this.annotations = annotations;
         this.unstored = unstored;
         for (FieldDescriptor extension : types.extensions()) {
@@ -74,14 +77,15 @@ final class Library {
                 .build();
     }
 
-    Supplier<Validator> validator() {
-        return shared;
-    }
-
     /** Returns the probe for an expression on a message. */
     Probe probe(Descriptor type, Rule rule) {
         verify(rule, type, type);
-        return Probe.of(type, rule, shared).compiled();
+        return probeOfVerified(type, rule);
+    }
+
+    /** Returns the probe for an expression that was derived from a verified one. */
+    Probe probeOfVerified(Descriptor type, Rule rule) {
+        return Probe.of(type, rule, shared, limits(List.of(rule), List::of)).compiled();
     }
 
     /** Returns the probe for the rules of a field, or null if none of them judges its value. */
@@ -92,10 +96,44 @@ final class Library {
             return null;
         }
         if (!verify(field, rules, false)) {
-            return Probe.of(field, rules, shared);
+            return Probe.of(field, rules, shared, List.of());
         }
         // A validator compiles a predefined rule once, for the type of the first field that it meets with it.
-        return Probe.of(field, rules, this::newValidator).compiled();
+        return Probe.of(field, rules, this::newValidator, limits(rules)).compiled();
+    }
+
+    /** Returns the bounds on the expressions for a field and for its elements. */
+    private List<StepLimit> limits(FieldRules rules) {
+        List<StepLimit> limits = new ArrayList<>(limits(rules, List::of));
+        limits.addAll(limits(rules.getRepeated().getItems(), list -> (List<?>) list));
+        limits.addAll(limits(rules.getMap().getKeys(), map -> ofEntries(map, "key")));
+        limits.addAll(limits(rules.getMap().getValues(), map -> ofEntries(map, "value")));
+        return limits;
+    }
+
+    private List<StepLimit> limits(FieldRules rules, Function<Object, List<?>> subjects) {
+        return rules.getIgnore() == Ignore.IGNORE_ALWAYS ? List.of() : limits(expressionsIn(rules), subjects);
+    }
+
+    private List<StepLimit> limits(List<Rule> rules, Function<Object, List<?>> subjects) {
+        List<StepLimit> limits = new ArrayList<>();
+        for (Rule rule : rules) {
+            Expression expression = new Expression(rule);
+            if (expression.hasLoop()) {
+                String name = rule.getId().isEmpty() ? rule.getExpression() : rule.getId();
+                limits.add(new StepLimit(name, expression.root(), subjects, types));
+            }
+        }
+        return limits;
+    }
+
+    private static List<?> ofEntries(Object map, String field) {
+        return ((List<?>) map)
+                .stream()
+                        .map(Message.class::cast)
+                        .map(entry ->
+                                entry.getField(entry.getDescriptorForType().findFieldByName(field)))
+                        .toList();
     }
 
     /** Verifies the rules of a field or of its elements, and returns whether only compiling them can tell the rest. */

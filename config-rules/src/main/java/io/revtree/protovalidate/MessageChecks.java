@@ -29,7 +29,7 @@ final class MessageChecks {
         Probe probe = library.probe(owner.type, rule);
         CountingRule counting = owner.childFields.isEmpty()
                 ? null
-                : CountingRule.ofMessage(rule, owner.type, owner.childFields, library.validator());
+                : CountingRule.ofMessage(rule, owner.type, owner.childFields, library);
         if (counting != null) {
             owner.counted.addAll(counting.counted());
         }
@@ -37,8 +37,9 @@ final class MessageChecks {
         List<FieldDescriptor> read = fieldsReadBy(rule);
         return (subject, out) -> {
             Place place = subject.place();
-            for (Breach breach :
-                    counting == null ? probe.judge(subject.message(), place) : counting.judge(subject, place)) {
+            for (Breach breach : counting == null
+                    ? probe.judge(subject.message(), place, subject.spareSteps())
+                    : counting.judge(subject, place)) {
                 out.add(read == null ? breach : place.breach(breach.rule(), breach.message(), read));
             }
         };

@@ -19,6 +19,7 @@ import io.revtree.spi.NodeRules.Breach;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,22 +40,24 @@ final class Probe implements Judge {
 
     private final Supplier<FieldDescriptor> field;
     private final Supplier<Validator> validator;
+    private final List<StepLimit> limits;
     private volatile @Nullable Built built;
 
-    private Probe(Supplier<FieldDescriptor> field, Supplier<Validator> validator) {
+    private Probe(Supplier<FieldDescriptor> field, Supplier<Validator> validator, List<StepLimit> limits) {
         this.field = field;
         this.validator = validator;
+        this.limits = limits;
     }
 
     /** Returns a probe for the values of a field. It judges whatever value it is given, also an empty one. */
-    static Probe of(FieldDescriptor like, FieldRules rules, Supplier<Validator> validator) {
-        return new Probe(() -> carrier(like, rules), validator);
+    static Probe of(FieldDescriptor like, FieldRules rules, Supplier<Validator> validator, List<StepLimit> limits) {
+        return new Probe(() -> carrier(like, rules), validator, limits);
     }
 
     /** Returns a probe for messages of a type, with one expression. */
-    static Probe of(Descriptor type, Rule rule, Supplier<Validator> validator) {
+    static Probe of(Descriptor type, Rule rule, Supplier<Validator> validator, List<StepLimit> limits) {
         FieldRules rules = FieldRules.newBuilder().addCel(rule).build();
-        return new Probe(() -> carrier(messageField(type), rules, List.of(type.getFile())), validator);
+        return new Probe(() -> carrier(messageField(type), rules, List.of(type.getFile())), validator, limits);
     }
 
     private static FieldDescriptor carrier(FieldDescriptor like, FieldRules rules) {
@@ -126,7 +129,13 @@ final class Probe implements Judge {
 
     /** Returns the rules that a value breaks. A rule that cannot be evaluated is broken. */
     @Override
-    public List<Breach> judge(Object value, Place place) {
+    public List<Breach> judge(Object value, Place place, AtomicLong spareSteps) {
+        for (StepLimit limit : limits) {
+            Breach tooCostly = limit.take(value, place, spareSteps);
+            if (tooCostly != null) {
+                return List.of(tooCostly);
+            }
+        }
         Built ready = built();
         Message probe = DynamicMessage.newBuilder(ready.field.getContainingType())
                 .setField(ready.field, value)

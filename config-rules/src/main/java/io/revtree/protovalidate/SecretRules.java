@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ final class SecretRules {
         }
         if (holder.isText()) {
             SecretRules secret = new SecretRules(probe, library.expressionsIn(rules));
-            return (value, place) -> isSealed(value) ? List.of() : secret.judge(value, place);
+            return (value, place, spareSteps) -> isSealed(value) ? List.of() : secret.judge(value, place, spareSteps);
         }
         library.expressionsIn(rules).forEach(rule -> SecretReads.refuse(rule, holder));
         if (rules.getRepeated().getUnique()) {
@@ -83,13 +84,13 @@ final class SecretRules {
         Probe whole = requireNonNull(library.probe(field, ofWhole.build()));
         SecretRules each =
                 new SecretRules(requireNonNull(library.probe(field, ofEach.build())), library.expressionsIn(items));
-        return (value, place) -> {
-            List<Breach> breaches = new ArrayList<>(whole.judge(value, place));
+        return (value, place, spareSteps) -> {
+            List<Breach> breaches = new ArrayList<>(whole.judge(value, place, spareSteps));
             List<?> elements = (List<?>) value;
             for (int i = 0; i < elements.size(); i++) {
                 Object element = elements.get(i);
                 if (!isSealed(field.isMapField() ? ((Message) element).getField(BareTypes.valueOf(field)) : element)) {
-                    breaches.addAll(each.judge(List.of(element), place.element(field, i, element)));
+                    breaches.addAll(each.judge(List.of(element), place.element(field, i, element), spareSteps));
                 }
             }
             return breaches;
@@ -103,8 +104,8 @@ final class SecretRules {
         return value instanceof String text ? SealedText.isSealed(text) : SealedText.isSealed((ByteString) value);
     }
 
-    private List<Breach> judge(Object value, Place place) {
-        return probe.judge(value, place).stream()
+    private List<Breach> judge(Object value, Place place, AtomicLong spareSteps) {
+        return probe.judge(value, place, spareSteps).stream()
                 .map(breach -> place.breach(breach.rule(), messages.getOrDefault(breach.rule(), breach.message())))
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.revtree.protovalidate;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -12,12 +13,18 @@ import java.util.function.IntToLongFunction;
  * @param place its position in the node
  * @param childFields the fields whose values are nodes, and so are not in {@code message}; none inside a node
  * @param children returns the number of children in such a field, by the field's number
+ * @param spareSteps the steps that are left for {@link StepLimit}
  */
-record Subject(Message message, Place place, Set<FieldDescriptor> childFields, IntToLongFunction children) {
+record Subject(
+        Message message,
+        Place place,
+        Set<FieldDescriptor> childFields,
+        IntToLongFunction children,
+        AtomicLong spareSteps) {
 
-    /** Returns a message inside a node. */
-    static Subject plain(Message message, Place place) {
-        return new Subject(message, place, Set.of(), number -> 0);
+    /** Returns a message inside this one. */
+    Subject inner(Message value, Place there) {
+        return new Subject(value, there, Set.of(), number -> 0, spareSteps);
     }
 
     long count(FieldDescriptor childField) {

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -48,6 +49,11 @@ final class TypeRules implements NodeRules {
 
     @Override
     public List<Breach> check(byte[] own, IntToLongFunction children) {
+        return check(own, children, new AtomicLong(Long.MAX_VALUE / 2));
+    }
+
+    @Override
+    public List<Breach> check(byte[] own, IntToLongFunction children, AtomicLong spareSteps) {
         Message message;
         try {
             message = DynamicMessage.newBuilder(type).mergeFrom(own).buildPartial();
@@ -55,7 +61,7 @@ final class TypeRules implements NodeRules {
             return List.of(Place.NODE.breachWithoutValue("encoding", malformed(e)));
         }
         List<Breach> out = new ArrayList<>();
-        check(new Subject(message, Place.NODE, childFields, children), out);
+        check(new Subject(message, Place.NODE, childFields, children, spareSteps), out);
         return out.size() < 2 ? out : out.stream().distinct().toList();
     }
 
@@ -84,7 +90,7 @@ final class TypeRules implements NodeRules {
             try {
                 ByteString content = (ByteString) subject.message().getField(contentField);
                 rules.check(
-                        Subject.plain(
+                        subject.inner(
                                 DynamicMessage.newBuilder(rules.type)
                                         .mergeFrom(content)
                                         .buildPartial(),
@@ -111,6 +117,7 @@ final class TypeRules implements NodeRules {
         for (Descent descent : descents) {
             if (subject.has(descent.field)) {
                 descend(
+                        subject,
                         descent,
                         subject.message().getField(descent.field),
                         subject.place().field(descent.field.getName()),
@@ -119,9 +126,9 @@ final class TypeRules implements NodeRules {
         }
     }
 
-    private static void descend(Descent descent, Object value, Place place, List<Breach> out) {
+    private static void descend(Subject subject, Descent descent, Object value, Place place, List<Breach> out) {
         if (!(value instanceof List<?> elements)) {
-            descent.rules.check(Subject.plain((Message) value, place), out);
+            descent.rules.check(subject.inner((Message) value, place), out);
             return;
         }
         for (int i = 0; i < elements.size(); i++) {
@@ -131,7 +138,7 @@ final class TypeRules implements NodeRules {
                 element = (Message) element.getField(BareTypes.valueOf(descent.field));
             }
             if (!descent.skipsEmptyElements || element.getSerializedSize() > 0) {
-                descent.rules.check(Subject.plain(element, there), out);
+                descent.rules.check(subject.inner(element, there), out);
             }
         }
     }
