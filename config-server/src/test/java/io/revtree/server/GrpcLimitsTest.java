@@ -86,13 +86,26 @@ class GrpcLimitsTest {
     @Test
     void callsThatAreCancelledWhileTheyWaitForTheirClientGiveTheirPlacesBack() throws IOException {
         commitLongDiff();
-        for (int i = 0; i < 60; i++) { // more than there are places
+        for (int i = 0; i < 110; i++) { // more than there are places
             int stream = raw.begin("Diff");
             assertThat(isAnswered(stream, RawHttp2.framed(DIFF))).isTrue();
             raw.send(RST_STREAM, 0, stream, RawHttp2.number(8));
         }
 
         assertThat(isAnswered(raw.begin("Get"), GET)).isTrue();
+    }
+
+    @Test
+    void callsThatWaitForTheirClientLeaveThePlacesOfWritesFree() throws IOException {
+        commitLongDiff();
+        for (int i = 0; i < 50; i++) {
+            int stream = raw.begin("Diff");
+            raw.send(DATA, END, stream, RawHttp2.framed(DIFF));
+            raw.await(frame -> frame.stream() == stream && frame.type() == RawHttp2.HEADERS);
+        }
+
+        assertThat(network.patch("/v1/tree/devices/olt-01", "{\"vlan\": 9}").statusCode())
+                .isEqualTo(200);
     }
 
     @Test
