@@ -74,6 +74,7 @@ final class Keeper {
         hasKeptAll = true;
         if (registrations++ == 0) {
             lease = new LeaseKeeper(leaseRef, "", this::createLease, () -> {});
+            lease.onSetback(repository::wentBack);
             lease.start();
         }
         wake();
