@@ -1,6 +1,7 @@
 package io.revtree.cli.status;
 
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.refs.UnconfirmedNotes;
 import io.revtree.cli.terminal.Output;
 import io.revtree.status.Reconcilers;
 import picocli.CommandLine.Command;
@@ -27,6 +28,7 @@ public final class ResumeCommand extends ReconcilerCommand {
                 note(name + " is not paused");
                 return;
             }
+            UnconfirmedNotes.of(tree.service()).forEach(this::note);
             reconcilers.resume(name);
             noteIfStopped(reconcilers.status(name));
         }
