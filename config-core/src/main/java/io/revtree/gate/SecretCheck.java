@@ -155,7 +155,7 @@ public final class SecretCheck {
                 ? null
                 : keys + ", and " + sealing.whyNotAgain(secrets, value)
                         + (sealing.keys().areWithheldFrom(value)
-                                ? " (in a proposal, after merging its target)"
+                                ? ", or set the secret anew (in a proposal, after merging its target)"
                                 : "; if its key is lost, go on with --keep-violations");
     }
 

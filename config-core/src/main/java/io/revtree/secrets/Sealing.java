@@ -141,7 +141,7 @@ public final class Sealing {
     /** Returns why a text cannot be sealed again, with the remedy. */
     public String whyNotAgain(TreeSecrets secrets, SecretValue old) {
         if (keys.areWithheldFrom(old)) {
-            return "needs the private key, which is used only for callers who may reveal this secret; ask one of them, or set the secret anew";
+            return "needs the private key, which is used only for callers who may reveal this secret; ask one of them";
         }
         Keyring keyring = keys.keyring();
         return keyring == null || trusts(secrets)
