@@ -274,4 +274,33 @@ class SecretsTest extends Campuses {
                     .matches("Basic .{3,6}\\[secret].{0,3}");
         }
     }
+
+    @Test
+    void noCallGetsASealedTextOfAFieldThatHasLostItsMark() {
+        createWith(marked());
+        ConfigRoot root = keyHolder();
+        List<String> seen = new CopyOnWriteArrayList<>();
+        start(
+                push(root).backoff(NEVER, NEVER),
+                target -> seen.add(
+                        target.applied() + " " + target.wanted() + target.view().get("/profiles/office")));
+        arrived(root);
+        seen.clear();
+        Schema.Builder unmarked = Schema.builder(Campus.getDefaultInstance());
+        marked().secretFields().forEach(field -> unmarked.secret(field, false));
+        closing(ConfigRoot.builder(store, unmarked.build()).load()).upgradeSchema("unmark");
+
+        root.setField(path("s0"), "password", "plain");
+        root.setField(path("s1"), "password", "plain");
+        assertThat(awaitState(root, "s0", State.RETRYING).error())
+                .contains("/ports/1: password", "set the value again");
+        assertThat(awaitState(root, "s1", State.RETRYING).error()).contains("/profiles/office: password");
+        root.transactVoid(edits -> {
+            edits.put(path("s0"), withPassword("plain"));
+            edits.setField("/profiles/office", "password", "plain");
+        });
+
+        awaitState(root, "s0", State.APPLIED);
+        assertThat(seen).asString().contains("hunter2-port").doesNotContain(SealedText.PREFIX);
+    }
 }
