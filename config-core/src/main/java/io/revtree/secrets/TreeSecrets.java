@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Keyring;
 import io.revtree.SecretException;
+import io.revtree.memory.WorkMemory;
 import io.revtree.schema.ChildField;
 import io.revtree.schema.TreeSchema;
 import io.revtree.spi.NodeRules;
@@ -97,8 +98,10 @@ public final class TreeSecrets {
      */
     public List<NodePair> changes(@Nullable Tree before, Tree after) {
         List<NodePair> changes = new ArrayList<>();
+        WorkMemory.Tally memory = new WorkMemory.Tally();
         walkOf(after).between(before, after, pair -> {
             if (!pair.keepsOwn()) {
+                memory.add(2 * pair.heapBytes());
                 changes.add(pair);
             }
         });

@@ -10,6 +10,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.Region.Extent;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.memory.PagedList;
 import io.revtree.service.access.Permit;
 import java.util.List;
 
@@ -57,9 +58,7 @@ public final class ReadFilter {
 
     /** Returns the readable changes of a list. */
     public List<ConfigChange> changes(ConfigSnapshot state, List<ConfigChange> all) {
-        return hides()
-                ? all.stream().filter(change -> mayRead(state, change.path())).toList()
-                : all;
+        return hides() ? PagedList.filter(all, change -> mayRead(state, change.path())) : all;
     }
 
     /** Returns whether the caller may read the own fields of a node, or all of a container. */
