@@ -17,7 +17,6 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
-import io.revtree.verify.Verifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,7 +74,7 @@ class DamagedRecordsTest {
     }
 
     private Verification repair() {
-        return Verifier.repairRecords(store, progress -> {});
+        return ConfigRoot.repairRecords(store, progress -> {});
     }
 
     @ParameterizedTest
@@ -137,7 +136,7 @@ class DamagedRecordsTest {
             record("~proposals");
         });
 
-        assertThat(Verifier.repairRecords(racing, progress -> {}).recordRepairs())
+        assertThat(ConfigRoot.repairRecords(racing, progress -> {}).recordRepairs())
                 .isEmpty();
         assertThat(side("~proposals").read()).isNotNull();
     }

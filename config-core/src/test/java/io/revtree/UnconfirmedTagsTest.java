@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.refs.HeadRef;
 import io.revtree.store.KvStore;
-import io.revtree.verify.Verifier;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -46,7 +45,7 @@ class UnconfirmedTagsTest extends WaitingCommits {
         assertThatThrownBy(() -> Sample.set(other.with(ANNA), "1", "1")).hasMessageContaining("verify --repair");
         assertThatThrownBy(() -> bob().unconfirmed()).hasMessageContaining("verify --repair");
 
-        assertThat(Verifier.repairRecords(store, progress -> {}).faults()).isEmpty();
+        assertThat(ConfigRoot.repairRecords(store, progress -> {}).faults()).isEmpty();
 
         assertThat(root.tags()).containsOnlyKeys(tag(waiting));
         assertThat(deadlineTags()).isEmpty();

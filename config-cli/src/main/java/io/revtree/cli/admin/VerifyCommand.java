@@ -13,7 +13,6 @@ import io.revtree.cli.terminal.Text;
 import io.revtree.refs.SideRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import io.revtree.verify.Verifier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -132,7 +131,7 @@ public final class VerifyCommand extends StoreCommand {
 
     private Verification verify() {
         try (KvStore store = KvStores.open(repairs ? store().urlToWrite() : store().urlToRead())) {
-            return repairs ? Verifier.repairRecords(store, progress()) : ConfigRoot.verify(store, progress());
+            return repairs ? ConfigRoot.repairRecords(store, progress()) : ConfigRoot.verify(store, progress());
         }
     }
 
