@@ -30,7 +30,9 @@ class RecoveryTest {
         this.folder = folder;
         this.revtree = new CommandLineRun(folder).with("REVTREE_STORE", url);
         try (ConfigRoot root = ConfigRoot.create(store, Network.getDefaultInstance())) {
-            Reconciler.builder(root, "push", "/adapters/*", Adapter.class).start(target -> {}).close();
+            Reconciler.builder(root, "push", "/adapters/*", Adapter.class)
+                    .start(target -> {})
+                    .close();
             root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))
                     .add("/adapters", Adapter.newBuilder().setId("risky").build());
             this.tag = "unconfirmed/" + root.head().commit().id().toString().substring(0, 12);
@@ -49,7 +51,9 @@ class RecoveryTest {
         String restored = "rocksdb:" + folder.resolve("restored");
         assertThat(revtree.run("backup", backup).err()).contains(tag);
 
-        assertThat(revtree.run("copy", "--from", "rocksdb:" + backup, "--to", restored).err()).contains("on main", "revtree revert " + tag, "revtree tag -d " + tag);
+        assertThat(revtree.run("copy", "--from", "rocksdb:" + backup, "--to", restored)
+                        .err())
+                .contains("on main", "revtree revert " + tag, "revtree tag -d " + tag);
         assertThat(revtree.run("resume", "push", "--store", restored).err()).contains(tag);
 
         assertThat(revtree.run("revert", tag, "--store", restored).code()).isZero();
@@ -61,7 +65,8 @@ class RecoveryTest {
     @Test
     void verifyAnnouncesTheRepairOfRecordsAndMakesItOnRequest() {
         String ref = "heads/~deadlines";
-        assertThat(store.compareAndSetRef(ref, store.readRef(ref), new byte[] {-1})).isTrue();
+        assertThat(store.compareAndSetRef(ref, store.readRef(ref), new byte[] {-1}))
+                .isTrue();
 
         CommandLineRun.Result found = revtree.run("verify");
         assertThat(found.code()).isOne();
