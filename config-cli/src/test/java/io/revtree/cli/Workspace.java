@@ -33,9 +33,10 @@ final class Workspace {
 
     /** The saved login. It is only read, and never sent. */
     static final Login LOGIN = new Login(
-            new IssuerClient("https://issuer.example", "shell", "ca.crt"),
+            new IssuerClient("https://issuer.example", "shell", "ca.crt", null, false),
             URI.create("https://issuer.example/token"),
             URI.create("https://issuer.example/revoke"),
+            null,
             new Tokens("access", Instant.parse("2026-06-01T12:00:00Z"), "refresh"));
 
     private static final String FILE = "workspace.zip";
