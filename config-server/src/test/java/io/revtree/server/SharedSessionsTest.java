@@ -1,5 +1,7 @@
 package io.revtree.server;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
@@ -33,7 +35,7 @@ class SharedSessionsTest {
     private final ServedNetwork network;
     private final RevtreeServer first;
     private final RevtreeServer second;
-    private volatile boolean isReadOnly;
+    private volatile @Nullable StoreException writeFault;
     private volatile boolean isAway;
 
     SharedSessionsTest(@TempDir Path folder) throws IOException {
@@ -50,8 +52,9 @@ class SharedSessionsTest {
 
             @Override
             public boolean compareAndSetRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
-                if (isReadOnly) {
-                    throw new StoreException("the store is read-only");
+                StoreException fault = writeFault;
+if (fault != null) {
+                    throw fault;
                 }
                 return super.compareAndSetRef(name, expected, next);
             }
@@ -152,8 +155,17 @@ class SharedSessionsTest {
     }
 
     @Test
-    void aServerThatCannotWriteKeepsItsSessionsToItself() {
-        isReadOnly = true;
+    void aLogoutThatTheStoreRefusesFails() {
+        String cookie = logIn();
+        writeFault = new StoreException("the store is read-only");
+
+        assertThat(network.send(to(first, "/v1/login", cookie).DELETE()).statusCode()).isEqualTo(503);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatCannotWriteKeepsItsSessionsToItself(boolean isFull) {
+        writeFault = isFull ? new StoreUnavailableException("the store is full") : new StoreException("the store is read-only");
         String cookie = logIn();
         assertThat(statuses(cookie)).containsExactly(200, 401);
 

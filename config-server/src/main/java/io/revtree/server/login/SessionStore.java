@@ -1,5 +1,6 @@
 package io.revtree.server.login;
 
+import io.revtree.ContentionException;
 import io.revtree.server.login.SealedSession.Header;
 import io.revtree.server.transport.Refusal;
 import io.revtree.service.access.Identity;
@@ -101,13 +102,11 @@ public final class SessionStore {
         return now() - Header.of(value).writtenSeconds();
     }
 
-    /** Runs a write; returns false if the store refuses it for good, as a read-only or full one does. */
+    /** Runs a write that a session can do without; returns false if it fails, as in a read-only or full store. */
     private static boolean unlessRefused(String consequence, Supplier<Boolean> write) {
         try {
             return write.get();
-        } catch (StoreUnavailableException | UnknownOutcomeException e) {
-            throw e;
-        } catch (StoreException e) {
+        } catch (StoreException | ContentionException e) {
             LOG.warn("{}: {}", consequence, e.getMessage());
             return false;
         }
@@ -177,10 +176,11 @@ public final class SessionStore {
 
         @Override
         public void delete() {
-            boolean unused = call(() -> unlessRefused("a session that has ended stays in the store", () -> {
+            // A logout that the store has not taken must not appear to succeed.
+            boolean unused = call(() -> {
                 refs.delete(id);
                 return true;
-            }));
+            });
         }
     }
 }
