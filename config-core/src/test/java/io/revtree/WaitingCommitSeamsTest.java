@@ -118,4 +118,17 @@ class WaitingCommitSeamsTest extends WaitingCommits {
         assertThat(List.of(told.take(), told.take()))
                 .containsExactlyInAnyOrder(confirmed + " true", takenBack + " false");
     }
+
+    @Test
+    void aKeeperThatStopsNamesTheCommitsThatStillWait() {
+        ConfigRoot keeper = open(ConfigRoot.builder(store).keepDeadlines(true));
+        String confirmed = waitingVersion("2");
+        bob().confirm(confirmed);
+        String waiting = waitingVersion("3");
+
+        try (CapturedLog log = new CapturedLog()) {
+            keeper.close();
+            assertThat(log.text()).contains("stops while commit " + waiting).doesNotContain(confirmed);
+        }
+    }
 }
