@@ -137,7 +137,7 @@ interface Preview extends Changes, Violations {
 }
 
 /** The answer to a write. */
-interface Outcome extends Changes {
+interface Outcome extends Changes, Partial<Commit> {
   deadline?: Deadline;
   /** The proposal that the write has opened. */
   proposal?: Proposal;

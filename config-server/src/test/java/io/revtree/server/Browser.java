@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.ExpectedConditions;
@@ -38,10 +40,14 @@ final class Browser implements AutoCloseable {
 
     private final ChromeDriver driver;
     private final String server;
+    private final String firstWindow;
+    private final List<String> furtherWindows = new ArrayList<>();
 
     private Browser(ChromeDriver driver, String server) {
         this.driver = driver;
         this.server = server;
+        this.firstWindow = driver.getWindowHandle();
+        driver.manage().timeouts().pageLoadTimeout(PATIENCE);
     }
 
     static Browser open(RevtreeServer server) {
@@ -62,6 +68,7 @@ final class Browser implements AutoCloseable {
     }
 
     void resize(int width, int height) {
+        driver.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         driver.manage().window().setSize(new Dimension(width, height));
     }
 
@@ -135,8 +142,37 @@ final class Browser implements AutoCloseable {
         return driver.switchTo().activeElement();
     }
 
+    /** Runs a script in the page, and returns its result as a text. */
+    String run(String script) {
+        return String.valueOf(driver.executeScript(script));
+    }
+
+    /** Opens a place in a further visible window, and returns the name of that window. */
+    String openWindow(String path) {
+        driver.switchTo().newWindow(WindowType.WINDOW);
+        furtherWindows.add(driver.getWindowHandle());
+        go(path);
+        return driver.getWindowHandle();
+    }
+
+    void switchTo(String window) {
+        driver.switchTo().window(window);
+    }
+
+    /** Gives the page the screen of a phone, which is narrower than a window can be. */
+    void usePhone() {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 390, "height", 664, "deviceScaleFactor", 1, "mobile", false));
+    }
+
     void back() {
         driver.navigate().back();
+    }
+
+    /** Drops the session, as its expiry does. */
+    void deleteCookies() {
+        driver.manage().deleteAllCookies();
     }
 
     void forward() {
@@ -205,6 +241,7 @@ final class Browser implements AutoCloseable {
                   window.fetch = fetch;
                   return new Promise((resolve) => {
                     window.release = async () => {
+                      delete window.release;
                       const answer = await fetch(url, ...more);
                       resolve(new Response(await answer.text(), answer));
                     };
@@ -276,7 +313,7 @@ final class Browser implements AutoCloseable {
                 driver.executeCdpCommand("Runtime.evaluate", Map.of("expression", script));
             }
         }
-        return axe(Map.of());
+        return axe(Map.of("rules", Map.of("label-content-name-mismatch", Map.of("enabled", true))));
     }
 
     /** Returns what axe finds wrong with the dark colours, after {@link #violations}. The scheme changes nothing else. */
@@ -304,6 +341,10 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
+        for (String window : furtherWindows) {
+            driver.switchTo().window(window).close();
+            switchTo(firstWindow);
+        }
         Chromium.giveBack(driver, URI.create(server).resolve("/").toString());
     }
 }

@@ -53,3 +53,21 @@ export async function copy(button, shown = button) {
   button.classList.add('copied');
   setTimeout(() => button.classList.remove('copied'), 1500);
 }
+
+/**
+ * Keeps a dialog open against the key Escape for as long as a condition holds.
+ * @param {HTMLDialogElement} dialog
+ * @param {() => boolean} isHeld
+ */
+export function holdOpen(dialog, isHeld) {
+  const closed = new AbortController();
+  dialog.addEventListener('close', () => closed.abort());
+  // A browser ignores a second refusal of the event "cancel". The key's target is the body if all controls are disabled.
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key === 'Escape' && isHeld()) event.preventDefault();
+    },
+    {signal: closed.signal},
+  );
+}

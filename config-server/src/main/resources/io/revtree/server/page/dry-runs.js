@@ -7,6 +7,9 @@ import {idOf, isAboutChildren, storiesOf, withNodes} from './conflict-sides.js';
 
 const TRIES = 3;
 
+/** The statuses of a request whose answer was lost, at the browser or at a proxy. */
+const UNANSWERED = [0, 502, 504];
+
 /**
  * The user's input to a change.
  * @typedef {object} Input
@@ -108,10 +111,14 @@ export const dryRun = (change, input) =>
  * @param {DryRun} shown
  * @returns {Promise<Outcome>}
  */
-export const commit = async (change, input, {conflicts, result}) =>
-  post(
-    await requestOf(change, input),
-    {expect: result?.change_id, ignore_rules: input.ignoresRules ? 'true' : null, ...input.deadline},
-    conflicts,
-    (id) => input.chosen.get(id),
-  );
+export async function commit(change, input, {conflicts, result}) {
+  const request = await requestOf(change, input);
+  const conditions = {expect: result?.change_id, ignore_rules: input.ignoresRules ? 'true' : null, ...input.deadline};
+  try {
+    return await post(request, conditions, conflicts, (id) => input.chosen.get(id));
+  } catch (problem) {
+    if (!UNANSWERED.includes(asProblem(problem).status)) throw problem;
+    const list = input.passage === 'propose' ? 'Proposals' : 'History';
+    throw new Problem(0, `No answer came, so the change may have been saved. Look at ${list} before you try again.`);
+  }
+}

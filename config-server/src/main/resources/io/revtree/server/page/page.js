@@ -26,7 +26,7 @@ import {refuseSecretSearch} from './secrets.js';
 import {pollSoon, startPolling, stopPolling} from './status.js';
 import {forgetStates} from './steps.js';
 import {openSwitcher} from './switcher.js';
-import {announce, toasts} from './toast.js';
+import {toasts} from './toast.js';
 import {treeView} from './tree.js';
 
 /** @type {Map<string, ViewLoader>} */
@@ -93,11 +93,7 @@ const page = {
     await show({scroll: 0});
   },
   again: () => show({isUpdate: true}),
-  async preview(change) {
-    const made = /** @type {(Changes & Commit) | null} */ (await preview(page, change));
-    if (made?.id) announce(made, page.branch);
-    return made;
-  },
+  preview: (change) => preview(page, change),
   action: (run) => async () => {
     tell('');
     try {

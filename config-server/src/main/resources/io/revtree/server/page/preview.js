@@ -5,12 +5,14 @@ import {idOf} from './conflict-sides.js';
 import {choices} from './conflicts.js';
 import {deadlineChoice} from './deadline-choice.js';
 import {track} from './deadlines.js';
-import {element, submitted} from './dom.js';
+import {element, holdOpen, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
 import * as places from './places.js';
+import {hrefOf, titleOf} from './proposals.js';
 import {passageChoice} from './protection.js';
 import {removalExtent} from './removal.js';
 import {covers} from './rights.js';
+import {announce, toast, toastFailure} from './toast.js';
 import {firstLine, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
@@ -27,7 +29,8 @@ const takenBack = (undone) =>
 
 /**
  * Shows a change, and commits it if the user wants it. If others alter it meanwhile, the user sees the new change and
- * decides again. A change of a protected path is proposed instead. The page then shows the proposal. Resolves to the commit, or to null if the branch has got none.
+ * decides again. A change of a protected path is proposed instead. The page then shows the proposal. Resolves to the commit;
+ * to null if the branch has got none, or if the user has left the place before the answer came.
  * @param {Page} page
  * @param {PendingChange} change
  * @returns {Promise<Outcome | null>}
@@ -58,6 +61,9 @@ export async function preview(page, change) {
   let ignoresRules = false;
   /** @type {Outcome | null} */
   let made = null;
+  /** The commit that is under way, which nothing can cancel. */
+  let saving = /** @type {Promise<void> | null} */ (null);
+  let isLeft = false;
 
   const dialog = document.createElement('dialog');
   dialog.setAttribute('aria-labelledby', 'preview-title');
@@ -92,6 +98,8 @@ export async function preview(page, change) {
       const outcome = await commit(change, input(), shown);
       made = outcome;
       if (outcome.deadline) track(outcome.deadline); // at once: the commit may have cut the line to the server
+      if (outcome.id && !outcome.proposal) announce(/** @type {Commit} */ (outcome), page.branch);
+      isLeft = !dialog.open;
       dialog.close();
     } catch (caught) {
       const problem = asProblem(caught);
@@ -122,9 +130,17 @@ export async function preview(page, change) {
     if (shown.conflicts.every((one) => chosen.has(idOf(one)))) attempt(refresh);
   };
   /** @param {Event} event */
-  const submit = (event) => {
+  const submit = async (event) => {
     submitted(event);
-    if (!waiting) attempt(isRefused() ? refresh : commitShown);
+    if (waiting) return;
+    if (isRefused()) return attempt(refresh);
+    saving = attempt(commitShown);
+    draw();
+    await saving;
+    saving = null;
+    draw();
+    if (dialog.open) messageField().focus({preventScroll: true});
+    else if (!made) toastFailure(change.title, fault && fault !== OVERTAKEN ? fault : 'Nothing was committed.');
   };
 
   /** @param {Event & {target: HTMLInputElement}} event */
@@ -149,38 +165,41 @@ export async function preview(page, change) {
     const action = {direct: change.action, propose: 'Propose change', override: 'Override and commit'}[passage];
     const isDanger = passage === 'override' || (change.isRemoval && passage === 'direct');
     return html`<form @submit=${submit}>
-      <h1 id="preview-title">${change.title}</h1>
-      <div class="plan">
-        ${result && change.isRemoval ? removalExtent(result) : nothing}
-        ${result?.undone ? takenBack(result.undone) : nothing}
-        ${
-          change.sides && conflicts.length
-            ? html`${choices(shown, change.sides, chosen, choose)}
-                <h2>The change</h2>`
-            : nothing
-        }
-        ${result ? checkedChanges(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
-      </div>
-      <div class="decision">
-        <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
-        ${deadline.view()} ${passageChoice(page, passage, choosePassage)}
-        ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
-        ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
-        ${hasViolations() && mayIgnoreRules() ? ignoreBox() : nothing}
-        <footer>
-          <span
-            >${passage === 'propose' ? 'Proposes it for' : 'Commits to'} <b><bdi>${page.branch}</bdi></b> as
-            <b>${page.caller.name}</b>.</span
-          >
-          <button type="button" @click=${() => dialog.close()}>Cancel</button>
-          ${isRefused() ? html`<button>Check again</button>` : nothing}
-          <button class="main ${isDanger ? 'danger' : ''}" ?disabled=${!canCommit}>${action}</button>
-        </footer>
-      </div>
+      <fieldset ?disabled=${!!saving}>
+        <h1 id="preview-title">${change.title}</h1>
+        <div class="plan">
+          ${result && change.isRemoval ? removalExtent(result) : nothing}
+          ${result?.undone ? takenBack(result.undone) : nothing}
+          ${
+            change.sides && conflicts.length
+              ? html`${choices(shown, change.sides, chosen, choose)}
+                  <h2>The change</h2>`
+              : nothing
+          }
+          ${result ? checkedChanges(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
+        </div>
+        <div class="decision">
+          <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
+          ${deadline.view()} ${passageChoice(page, passage, choosePassage)}
+          ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+          ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
+          ${hasViolations() && mayIgnoreRules() ? ignoreBox() : nothing}
+          <footer>
+            <span
+              >${passage === 'propose' ? 'Proposes it for' : 'Commits to'} <b><bdi>${page.branch}</bdi></b> as
+              <b>${page.caller.name}</b>.</span
+            >
+            ${saving ? html`<b role="status">Saving …</b>` : html`<button type="button" @click=${() => dialog.close()}>Cancel</button>`}
+            ${isRefused() ? html`<button>Check again</button>` : nothing}
+            <button class="main ${isDanger ? 'danger' : ''}" ?disabled=${!canCommit}>${action}</button>
+          </footer>
+        </div>
+      </fieldset>
     </form>`;
   };
 
   draw();
+  holdOpen(dialog, () => !!saving);
   dialog.showModal();
   messageField().focus({preventScroll: true});
   messageField().select();
@@ -188,7 +207,12 @@ export async function preview(page, change) {
     dialog.addEventListener('close', resolve, {once: true});
   });
   dialog.remove();
+  await saving; // the browser's Back closes any dialog
   const {proposal} = /** @type {Partial<Outcome>} */ (made ?? {});
+  if (isLeft) {
+    if (proposal) toast('Proposed', html`<a href=${hrefOf(proposal)}><bdi>${titleOf(proposal)}</bdi></a>`);
+    return null;
+  }
   if (proposal) {
     await page.go(places.link(`/proposals/${proposal.id}`), {discards: true});
     return null;

@@ -1,7 +1,8 @@
 // A dialog that asks for a few words before an action.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem} from './api.js';
-import {submitted} from './dom.js';
+import {holdOpen, submitted} from './dom.js';
+import {toastFailure} from './toast.js';
 
 /**
  * Opens the dialog, and returns the function that draws it again. A refusal is shown in it, and keeps the input.
@@ -23,15 +24,17 @@ export function ask({title, action, isDanger, content, submit}) {
   const send = async (event) => {
     const form = submitted(event);
     if (isWaiting) return;
-    isWaiting = true;
+    [isWaiting, fault] = [true, ''];
+    draw();
     try {
       await submit(form);
       dialog.close();
     } catch (problem) {
       fault = asProblem(problem).message;
-      draw();
+      if (!dialog.open) toastFailure(title, fault);
     }
     isWaiting = false;
+    draw();
   };
   const draw = () => {
     render(
@@ -39,8 +42,8 @@ export function ask({title, action, isDanger, content, submit}) {
         <h1 id="question-title">${title}</h1>
         ${content()} ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
         <footer>
-          <button type="button" @click=${() => dialog.close()}>Cancel</button>
-          <button class="main ${isDanger ? 'danger' : ''}">${action}</button>
+          ${isWaiting ? html`<b role="status">Saving …</b>` : html`<button type="button" @click=${() => dialog.close()}>Cancel</button>`}
+          <button class="main ${isDanger ? 'danger' : ''}" ?disabled=${isWaiting}>${action}</button>
         </footer>
       </form>`,
       dialog,
@@ -49,6 +52,7 @@ export function ask({title, action, isDanger, content, submit}) {
   dialog.addEventListener('close', () => dialog.remove(), {once: true});
   document.body.append(dialog);
   draw();
+  holdOpen(dialog, () => isWaiting);
   dialog.showModal();
   dialog.querySelector('input')?.select();
   return draw;

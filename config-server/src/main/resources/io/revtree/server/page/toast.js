@@ -1,4 +1,4 @@
-// The message after a commit. It outlasts the move to another place that often follows.
+// The message after an action. It outlasts the move to another place that often follows.
 import {html, nothing, render} from './lit/lit-html.js';
 import * as places from './places.js';
 import {firstLine} from './values.js';
@@ -18,20 +18,41 @@ function hide() {
 }
 
 /**
+ * Says that an action has succeeded.
+ * @param {unknown} words
+ * @param {unknown} [link]
+ */
+export function toast(words, link = nothing) {
+  render(html`<p class="toast"><span>${words}</span> ${link}</p>`, toasts);
+  clearTimeout(timer);
+  timer = setTimeout(hide, SHOWN_MILLIS);
+}
+
+/**
+ * Says that an action has failed after its dialog was closed. The message stays until it is dismissed.
+ * @param {string} title
+ * @param {string} fault
+ */
+export function toastFailure(title, fault) {
+  clearTimeout(timer);
+  render(
+    html`<p class="toast failed">
+      <span><bdi>${title}</bdi>: ${fault}</span>
+      <button class="small" @click=${() => render(nothing, toasts)}>Dismiss</button>
+    </p>`,
+    toasts,
+  );
+}
+
+/**
  * Says that a commit has landed, with a link to it.
  * @param {Commit} commit
  * @param {string} branch
  */
-export function announce(commit, branch) {
-  render(
-    html`<p class="toast">
-      <span
-        >Committed to <b><bdi>${branch}</bdi></b></span
-      >
-      <a href=${places.link(`/commit/${commit.id}`)}><bdi>${firstLine(commit) || places.revision(commit.id)}</bdi></a>
-    </p>`,
-    toasts,
+export const announce = (commit, branch) =>
+  toast(
+    html`Committed to <b><bdi>${branch}</bdi></b>`,
+    html`<a href=${places.link(`/commit/${commit.id}`)}
+      ><bdi>${firstLine(commit) || places.revision(commit.id)}</bdi></a
+    >`,
   );
-  clearTimeout(timer);
-  timer = setTimeout(hide, SHOWN_MILLIS);
-}
