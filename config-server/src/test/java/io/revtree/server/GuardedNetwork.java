@@ -19,7 +19,7 @@ import org.openqa.selenium.Keys;
 final class GuardedNetwork implements AutoCloseable {
 
     final ConfigRoot root;
-    private final TokenFile tokens;
+    final TokenFile tokens;
     private final ServedNetwork served;
     private volatile AccessPolicy policy = caller -> List.of();
 

@@ -32,4 +32,25 @@ class PageSsoIT {
             assertThat(proxy.strays()).isEmpty();
         }
     }
+
+    @Test
+    void aSecondLoginAtTheIssuerKeepsTheInput() throws IOException {
+        try (NetworkWithIssuer sso = new NetworkWithIssuer(builder -> builder);
+                Browser browser = Browser.open(sso.network.server)) {
+            sso.issuer.logIn("anna", "netops");
+            browser.go("/tree/devices/olt-01?edit=1");
+            browser.find("button.issuer").click();
+            browser.fill("vlan", "12");
+            browser.hold("dry_run");
+            browser.find("form.fields button.main").click();
+            browser.awaitHeld();
+            browser.deleteCookies();
+            browser.release();
+
+            browser.find("dialog button.issuer").click();
+
+            browser.find("dialog .after", "12");
+            browser.commit();
+        }
+    }
 }

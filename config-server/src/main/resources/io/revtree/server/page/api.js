@@ -14,6 +14,9 @@ export const BRANCH = new URLSearchParams(location.search).get('branch') ?? '';
 const OF_ALL_BRANCHES =
   /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback|rights|proposals)/;
 
+/** The header without which the server takes no write in a session. */
+const FROM_PAGE = {'Revtree-Page': '1'};
+
 /** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
 const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;
 
@@ -59,25 +62,27 @@ function refusal(status, detail = `the server answered ${status}`) {
   return new Problem(status, `${place && `${place}: `}${detail.slice(position.length)}`, place.split(/[.[]/)[0]);
 }
 
+const isRead = (method = 'GET') => method === 'GET' || method === 'HEAD';
+
 /**
  * Returns the URL of a request with the page's branch, unless it names a state itself.
  * @param {string} url
  */
 function onBranch(url, method = 'GET') {
   if (OF_ALL_BRANCHES.test(url)) return url;
-  const isRead = method === 'GET' || method === 'HEAD';
-  const name = !isRead ? 'branch' : url.startsWith('/v1/diff') ? 'to' : 'at';
+  const name = !isRead(method) ? 'branch' : url.startsWith('/v1/diff') ? 'to' : 'at';
   return new URL(url, location.href).searchParams.has(name) ? url : withQuery(url, {[name]: BRANCH});
 }
 
 /**
  * Returns the response to a request with its whole text. The connection can fail until the last byte has come.
  * @param {string} url
- * @param {RequestInit} request
+ * @param {RequestInit & {patienceMillis?: number}} request
  */
-async function exchange(url, request) {
+async function exchange(url, {patienceMillis, ...request}) {
+  const signal = patienceMillis ? AbortSignal.timeout(patienceMillis) : null;
   try {
-    const response = await fetch(ROOT + onBranch(url, request.method), request);
+    const response = await fetch(ROOT + onBranch(url, request.method), {...request, signal});
     return {response, text: await response.text()};
   } catch {
     throw new Problem(0, 'The server does not answer.');
@@ -85,17 +90,51 @@ async function exchange(url, request) {
 }
 
 /**
+ * Asks the user to log in again, and resolves when that is done; null until the first login.
+ * @type {(() => Promise<void>) | null}
+ */
+let askForLogin = null;
+
+/** The last such login, which may still be open. */
+let renewal = Promise.resolve();
+
+/** @param {() => Promise<void>} ask */
+export function onSessionEnd(ask) {
+  askForLogin = ask;
+}
+
+/**
+ * Exchanges a request in the user's session. If that has ended, the request waits for a login and is repeated: the server has
+ * done nothing for a request that it answers with 401.
+ * @type {typeof exchange}
+ */
+async function inSession(url, request) {
+  const author = user;
+  for (;;) {
+    const session = renewal;
+    await session;
+    if (user !== author && !isRead(request.method))
+      throw new Problem(401, `Nothing was done, because you are now logged in as ${user}. Try again.`);
+    const exchanged = await exchange(url, request);
+    if (exchanged.response.status !== 401 || !askForLogin) return exchanged;
+    if (session === renewal) renewal = askForLogin();
+  }
+}
+
+/**
  * Sends a request, and returns the JSON of the response.
  * @param {string} method
  * @param {string} url the URL from /v1/ on
- * @param {{body?: unknown, yaml?: string, conditions?: Record<string, string>, signal?: AbortSignal}} content
+ * @param {{body?: unknown, yaml?: string, conditions?: Record<string, string>, patienceMillis?: number}} content
  * @returns {Promise<any>}
  */
-export async function send(method, url, {body, yaml, conditions, signal} = {}) {
-  const headers = new Headers({'Revtree-Page': '1', ...conditions});
+export async function send(method, url, {body, yaml, conditions, patienceMillis} = {}) {
+  const headers = new Headers({...FROM_PAGE, ...conditions});
   if (body !== undefined) headers.set('Content-Type', 'application/json');
   if (yaml !== undefined) headers.set('Content-Type', 'application/yaml');
-  return jsonOf(await exchange(url, {method, headers, signal, body: body === undefined ? yaml : toJson(body)}));
+  return jsonOf(
+    await inSession(url, {method, headers, patienceMillis, body: body === undefined ? yaml : toJson(body)}),
+  );
 }
 
 /**
@@ -117,7 +156,7 @@ function jsonOf({response, text}) {
  * @param {Query} parameters
  */
 export async function getText(url, parameters) {
-  const exchanged = await exchange(withQuery(url, parameters), {});
+  const exchanged = await inSession(withQuery(url, parameters), {});
   jsonOf(exchanged);
   return exchanged.text;
 }
@@ -134,20 +173,27 @@ export const get = (url, parameters = {}) => send('GET', withQuery(url, paramete
  * @param {Query} parameters
  */
 export async function tagOf(url, parameters) {
-  const {response} = await exchange(withQuery(url, parameters), {method: 'HEAD', headers: {'If-None-Match': '*'}});
+  const {response} = await inSession(withQuery(url, parameters), {method: 'HEAD', headers: {'If-None-Match': '*'}});
   if (response.status === 404) return 'absent';
   if (response.status >= 400) throw refusal(response.status);
   return response.headers.get('ETag');
 }
 
-/** The branch that the server serves. It is known once the caller has been read, which precedes every view. */
-let served = '';
+/** The served branch and the user's name. They are known once the caller has been read, which precedes every view. */
+let [served, user] = ['', ''];
 
-/** @returns {Promise<Caller>} */
-export async function getCaller() {
-  const caller = await get('/v1/caller');
-  served = caller.branch;
+/** @param {Caller} caller */
+function remember(caller) {
+  [served, user] = [caller.branch, caller.name];
   return caller;
+}
+
+export const getCaller = async () => remember(await get('/v1/caller'));
+
+/** Returns the user of the browser's session without asking for a login; null if there is no session. */
+export async function callerIfAny() {
+  const exchanged = await exchange('/v1/caller', {});
+  return exchanged.response.status === 401 ? null : remember(jsonOf(exchanged));
 }
 
 /**
@@ -171,12 +217,23 @@ export async function ifFound(reading) {
 }
 
 /**
- * Logs in with a token, which the browser then no longer needs.
+ * Logs in with a token, which the browser then no longer needs. Returns the user.
  * @param {string} token
  */
 export async function login(token) {
-  const {response} = await exchange('/v1/login', {method: 'POST', headers: {Authorization: `Bearer ${token}`}});
-  if (!response.ok) throw new Problem(response.status, 'This token is not known. Ask an administrator for a new one.');
+  const exchanged = await exchange('/v1/login', {method: 'POST', headers: {Authorization: `Bearer ${token}`}});
+  if (exchanged.response.status === 401)
+    throw new Problem(401, 'This token is not known. Ask an administrator for a new one.');
+  jsonOf(exchanged);
+  const caller = await callerIfAny();
+  if (!caller) throw new Problem(401, 'The token is right, but the session did not hold. Allow cookies for this site.');
+  return caller;
+}
+
+/** Ends the session, unless it has ended. */
+export async function logout() {
+  const exchanged = await exchange('/v1/login', {method: 'DELETE', headers: FROM_PAGE});
+  if (exchanged.response.status !== 401) jsonOf(exchanged);
 }
 
 /**

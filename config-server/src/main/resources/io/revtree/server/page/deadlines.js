@@ -68,8 +68,7 @@ const open = () => [...rows.values()].filter(({status}) => !hasEnded(status));
 const nameOf = ({subject, commit}) => subject || places.revision(commit);
 
 /** @type {(method: string, route: string, rev?: string) => Promise<any>} */
-const ask = (method, route, rev) =>
-  send(method, withQuery(route, {rev}), {signal: AbortSignal.timeout(PATIENCE_MILLIS)});
+const ask = (method, route, rev) => send(method, withQuery(route, {rev}), {patienceMillis: PATIENCE_MILLIS});
 
 /**
  * Takes up the state of a commit, unless the banner has a newer one.
@@ -120,11 +119,9 @@ async function poll() {
     /** @type {{items: Deadline[]}} */
     const {items} = await ask('GET', '/v1/unconfirmed');
     await Promise.all(items.map(learnRight));
-    if (!page) return;
     for (const status of items) learn(status, began);
     for (const {status} of open().filter((row) => row.since < began)) {
       const ended = await ifFound(ask('GET', '/v1/deadline', status.commit));
-      if (!page) return;
       if (ended) learn(ended, began);
       else rows.delete(status.commit);
     }
@@ -164,15 +161,6 @@ export function followDeadlines(shown, ended) {
   nextPoll = lastPoll + SOON_MILLIS;
   ticker ||= setInterval(tick, TICK_MILLIS);
   tick();
-}
-
-/** Empties the banner, because the login has ended. */
-export function forgetDeadlines() {
-  clearInterval(ticker);
-  [page, ticker, news] = [null, 0, ''];
-  rows.clear();
-  decidable.clear();
-  draw();
 }
 
 /**

@@ -1,7 +1,7 @@
-// The login form: a button for each issuer, and a field for a token.
+// The login form: a button for each issuer, and a field for a token. A later login is a dialog over the page.
 import {html, nothing, render} from './lit/lit-html.js';
-import {ROOT, asProblem, login, withQuery} from './api.js';
-import {entered, report, submitted} from './dom.js';
+import {ROOT, asProblem, callerIfAny, login, withQuery} from './api.js';
+import {entered, holdOpen, report, submitted} from './dom.js';
 import * as places from './places.js';
 
 /** The texts for the words with which the server returns a browser from a login that has failed. */
@@ -12,7 +12,12 @@ const FAILURES = new Map([
   ['refused', 'The login could not be completed. An administrator finds the reason in the audit log of the server.'],
 ]);
 
-let failure = takeFailure();
+/** The windows of a browser share their session, and tell each other of a new one. */
+const logins = new BroadcastChannel(`login ${ROOT}`);
+
+export const announceSession = () => logins.postMessage(null);
+
+const failure = takeFailure();
 
 /** Returns why the login has failed that led to this page, and removes the word for it from the URL. */
 function takeFailure() {
@@ -26,58 +31,105 @@ function takeFailure() {
 }
 
 /**
- * Leaves the page for an issuer, from which the browser returns to the same place.
+ * Returns the URL of the login at an issuer, from which the browser returns to the same place.
  * @param {string} issuer
  */
-function logInAt(issuer) {
+function startOf(issuer) {
   const url = new URL(location.href);
   url.searchParams.delete('used');
   const next = places.route(url) + url.search + url.hash;
-  location.assign(withQuery(`${ROOT}/login/start`, {issuer, prefix: ROOT, next}));
+  return withQuery(`${ROOT}/login/start`, {issuer, prefix: ROOT, next});
 }
 
-/** Returns an element that gets a button for each issuer when the server has named them. */
-function issuerButtons() {
+/**
+ * Returns an element that gets a button for each issuer when the server has named them.
+ * @param {(url: string) => void} visit
+ */
+function issuerButtons(visit) {
   const buttons = document.createElement('div');
   /** @param {{name: string}} issuer */
   const button = ({name}) =>
-    html`<p><button type="button" class="main issuer" @click=${() => logInAt(name)}>Log in with ${name}</button></p>`;
+    html`<p>
+      <button type="button" class="main issuer" @click=${() => visit(startOf(name))}>Log in with ${name}</button>
+    </p>`;
   fetch(`${ROOT}/login/issuers`)
     .then((response) => response.json())
     .then(({issuers}) => {
       render(issuers.map(button), buttons);
-      if (!document.querySelector('.login input:valid')) buttons.querySelector('button')?.focus();
+      if (!document.querySelector('.login input:valid, dialog .login')) buttons.querySelector('button')?.focus();
     })
     .catch(() => render(html`<p class="problem">The issuers could not be listed. Load the page again.</p>`, buttons));
   return buttons;
 }
 
-/** @param {() => Promise<void>} loggedIn */
-export function loginForm(loggedIn) {
+/**
+ * @param {unknown} introduction
+ * @param {(url: string) => void} visit leads to an issuer
+ * @param {(caller: Caller) => unknown} loggedIn
+ */
+function loginForm(introduction, visit, loggedIn) {
   /** @param {Event} event */
   const submit = async (event) => {
     const form = submitted(event);
     try {
-      await login(entered(form, 'token'));
-      failure = undefined;
-      await loggedIn();
+      await loggedIn(await login(entered(form, 'token')));
     } catch (problem) {
       report(form, asProblem(problem).message);
     }
   };
-  return html`<main>
-    <form class="login" @submit=${submit}>
-      <img src=${places.ICON} alt="" />
-      <h1>Log in to Revtree</h1>
-      ${
-        new URL(location.href).searchParams.has('used')
-          ? html`<p class="problem">This link has been used. Start the command again for a new one, or log in here.</p>`
-          : nothing
-      }
-      ${failure ? html`<p class="problem" role="alert">${failure}</p>` : nothing} ${issuerButtons()}
-      <p>Enter a token. An administrator makes one with <code>revtree token NAME</code>.</p>
-      <label>Token <input type="password" name="token" autocomplete="current-password" required /></label>
-      <button class="main">Log in</button> <output role="alert"></output>
-    </form>
-  </main>`;
+  return html`<form class="login" @submit=${submit}>
+    ${introduction} ${issuerButtons(visit)}
+    <p>Enter a token. An administrator makes one with <code>revtree token NAME</code>.</p>
+    <label>Token <input type="password" name="token" autocomplete="current-password" required /></label>
+    <button class="main">Log in</button> <output role="alert"></output>
+  </form>`;
+}
+
+/**
+ * Shows the first login, in place of the page.
+ * @param {() => Promise<void>} loggedIn
+ */
+export function loginPage(loggedIn) {
+  const introduction = html`<img src=${places.ICON} alt="" />
+    <h1>Log in to Revtree</h1>
+    ${
+      new URL(location.href).searchParams.has('used')
+        ? html`<p class="problem">This link has been used. Start the command again for a new one, or log in here.</p>`
+        : nothing
+    }
+    ${failure ? html`<p class="problem" role="alert">${failure}</p>` : nothing}`;
+  return html`<main>${loginForm(introduction, (url) => location.assign(url), loggedIn)}</main>`;
+}
+
+/**
+ * Covers the page with a login, until the user has logged in here or in another window. An issuer gets a window of its own, so
+ * that this one keeps its input.
+ * @returns {Promise<Caller>}
+ */
+export async function logInAgain() {
+  const dialog = document.createElement('dialog');
+  dialog.className = 'session';
+  dialog.setAttribute('aria-label', 'Log in again');
+  document.body.append(dialog);
+  let atIssuer = /** @type {Window | null} */ (null);
+  /** @param {string} url */
+  const visit = (url) => {
+    atIssuer = open(url);
+  };
+  // The heading takes the focus, so that the keys of a user who is typing reach no control.
+  const introduction = html`<h1 tabindex="-1" autofocus>Log in again</h1>
+    <p>Your session has ended. Your input is kept, and the deadlines of commits run on.</p>`;
+  const caller = await new Promise((resolve) => {
+    logins.onmessage = () => callerIfAny().then((found) => found && resolve(found), asProblem);
+    render(loginForm(introduction, visit, resolve), dialog);
+    holdOpen(dialog, () => true);
+    dialog.onclose = () => dialog.showModal();
+    dialog.showModal();
+  });
+  [logins.onmessage, dialog.onclose] = [null, null];
+  dialog.close();
+  dialog.remove();
+  atIssuer?.close();
+  announceSession();
+  return caller;
 }

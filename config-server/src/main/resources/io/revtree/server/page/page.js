@@ -1,29 +1,29 @@
 // The page: shows the place that the URL names, and keeps it up to date.
 import {html, nothing, render} from './lit/lit-html.js';
-import {asProblem, BRANCH, getCaller, send} from './api.js';
+import {asProblem, BRANCH, getCaller, logout, onSessionEnd} from './api.js';
 import * as drafts from './drafts.js';
 import * as places from './places.js';
 import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
 import {checkView} from './check.js';
 import {compareView} from './compare.js';
 import {controls, mayLeave} from './controls.js';
-import {deadlines, followDeadlines, forgetDeadlines} from './deadlines.js';
+import {deadlines, followDeadlines} from './deadlines.js';
 import {element, elements, entered, submitted} from './dom.js';
 import {failure, unknownView, withoutRights} from './failures.js';
 import {findView} from './find.js';
 import {commitView, logView} from './history.js';
 import {listenToKeys, showKeys} from './keys.js';
 import {live} from './live.js';
-import {loginForm} from './login.js';
+import {announceSession, logInAgain, loginPage} from './login.js';
 import {preview} from './preview.js';
-import {countProposals, proposalsLink, proposalsView, stopCounting} from './proposals.js';
+import {countProposals, proposalsLink, proposalsView} from './proposals.js';
 import {reconcilersLink, reconcilersView, warnings} from './reconcilers.js';
 import {refsView} from './refs.js';
 import {reviewView} from './review.js';
 import {forgetRights} from './rights.js';
 import {parseSearch, patternOf} from './search-text.js';
 import {refuseSecretSearch} from './secrets.js';
-import {pollSoon, startPolling, stopPolling} from './status.js';
+import {pollSoon, startPolling} from './status.js';
 import {forgetStates} from './steps.js';
 import {openSwitcher} from './switcher.js';
 import {toasts} from './toast.js';
@@ -152,7 +152,7 @@ async function show({isUpdate = false, scroll} = {}) {
   } catch (caught) {
     const problem = asProblem(caught);
     if (mine !== turn) return;
-    if (problem.status === 401) return askForLogin();
+    if (problem.status === 401 && !caller) return askForLogin();
     if (problem.isPassing) {
       setTimeout(() => mine === turn && show({isUpdate, scroll}), 2000);
       // The current view stays, unless the user wants to see another place.
@@ -196,27 +196,35 @@ async function show({isUpdate = false, scroll} = {}) {
  */
 async function readCaller(isUpdate) {
   if (caller && (!caller.has_policy || (isUpdate && performance.now() < callerReadAt + RIGHTS_MILLIS))) return;
-  caller = await getCaller();
+  const isFirst = !caller;
+  setCaller(await getCaller());
+  if (!isFirst) return;
+  onSessionEnd(renewSession);
+  announceSession();
+}
+
+/** @param {Caller} next */
+function setCaller(next) {
+  caller = next;
   callerReadAt = performance.now();
   forgetRights();
   forgetStates();
 }
 
 function askForLogin() {
-  shown = null;
-  viewWork.abort();
-  updates.watch('');
-  stopPolling();
-  stopCounting();
-  forgetDeadlines();
   render(
-    loginForm(() => {
-      caller = null;
-      return show({scroll: 0});
-    }),
+    loginPage(() => show({scroll: 0})),
     document.body,
   );
   element('.login input')?.focus();
+}
+
+async function renewSession() {
+  const {name} = page.caller;
+  setCaller(await logInAgain());
+  // Another user gets a new page, unless that would lose input.
+  if (page.caller.name !== name && !controls().length && !element('dialog[open]')) location.reload();
+  else draw();
 }
 
 /** Draws a new state of the place. The focus stays on its link or button, whose element may now be another one. */
@@ -309,11 +317,7 @@ function frame(url, content) {
 
 async function logOut() {
   if (!mayLeave()) return;
-  try {
-    await send('DELETE', '/v1/login');
-  } catch (problem) {
-    if (asProblem(problem).status !== 401) throw problem;
-  }
+  await logout();
   shown = null;
   render(nothing, document.body); // without the form, the browser does not ask again
   location.assign(places.link('/')); // a new page, which knows nothing of the tree
@@ -336,8 +340,7 @@ async function search(from, text) {
   try {
     await refuseSecretSearch(patternOf(place), where, at);
   } catch (caught) {
-    const {status, message, field} = asProblem(caught);
-    if (status === 401) return askForLogin();
+    const {message, field} = asProblem(caught);
     if (field) /** @type {HTMLInputElement} */ (element('.top input')).value = '';
     return tell(message);
   }

@@ -103,7 +103,7 @@ export async function preview(page, change) {
       dialog.close();
     } catch (caught) {
       const problem = asProblem(caught);
-      if (problem.isPassing) throw problem;
+      if (problem.isPassing || problem.status === 401) throw problem;
       if (problem.reason === 'PROTECTED') passage = 'propose';
       await refresh();
       if (problem.reason === 'PROTECTED') fault = NEWLY_PROTECTED;

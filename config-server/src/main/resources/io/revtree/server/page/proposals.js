@@ -35,20 +35,20 @@ export const stateMark = ({state}) => html`<span class="mark ${MARKS[state]}">${
  * @param {() => void} changed is called when the number is another
  */
 export async function countProposals(changed) {
-  stopCounting();
-  countTimer = setTimeout(() => countProposals(changed), COUNT_MILLIS);
-  if (document.hidden) return;
+  clearTimeout(countTimer);
   try {
+    if (document.hidden) return;
     const {length} = (await get('/v1/proposals')).proposals;
     if (length === openCount) return;
     openCount = length;
     changed();
   } catch (problem) {
     asProblem(problem); // the view tells of an outage
+  } finally {
+    clearTimeout(countTimer); // of a count that ran beside this one
+    countTimer = setTimeout(() => countProposals(changed), COUNT_MILLIS);
   }
 }
-
-export const stopCounting = () => clearTimeout(countTimer);
 
 /**
  * Shows the link to the list; nothing on a server that has neither a policy nor an open proposal.

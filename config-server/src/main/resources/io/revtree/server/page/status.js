@@ -182,7 +182,7 @@ export async function poll() {
     const problem = asProblem(caught);
     if (mine !== turn) return;
     status.problem = problem.message;
-    if (problem.status === 401 || !status.reconcilers.length) pauseMillis = DORMANT_MILLIS;
+    if (!status.reconcilers.length) pauseMillis = DORMANT_MILLIS;
   } finally {
     clearTimeout(overdue);
   }
@@ -212,12 +212,6 @@ function plan(pauseMillis) {
 export function startPolling(changed) {
   reload = changed;
   firstPoll ??= poll();
-}
-
-export function stopPolling() {
-  cancel();
-  turn++;
-  firstPoll = null;
 }
 
 /** Ends the pause before the next poll, because the view or the tree has changed. */
