@@ -1,9 +1,26 @@
-// Live changes: one stream of events for the places that the page shows.
-import {BRANCH, ROOT, withQuery} from './api.js';
+// Live changes of the place that the page shows. Over HTTP/1.1, all windows of a browser share six connections to a server. So
+// they have one stream of events, which passes to the window that was used last, and the other visible ones poll.
+import {asProblem, BRANCH, get, ifFound, newest, ROOT, withQuery} from './api.js';
+import * as places from './places.js';
 
 const QUIET_MILLIS = 150;
 const PATIENCE_MILLIS = 3000;
-const RETRY_MILLIS = 2000;
+const POLL_MILLIS = 1000;
+
+/** A window that takes the stream says so here. */
+const claims = new BroadcastChannel('stream');
+
+/**
+ * Returns whether two commits may differ in the places of a pattern, whose only wildcard is its last segment.
+ * @param {string} pattern
+ * @param {string | undefined} from
+ * @param {string} to
+ */
+async function mayDiffer(pattern, from, to) {
+  const path = places.above(pattern);
+  if (from === to) return false;
+  return !from || path === '/' || (await ifFound(get('/v1/diff', {from, to, path, limit: 1})))?.change_count !== 0;
+}
 
 /**
  * Returns a watch that calls changed when commits have changed what is watched, and again later if it returns false. It
@@ -14,7 +31,14 @@ const RETRY_MILLIS = 2000;
 export function live(changed, stateChanged) {
   /** @type {EventSource | null} */
   let stream = null;
+  let hasClaim = false;
   let pattern = '';
+  /**
+   * The commit up to which changes have been reported.
+   * @type {string | undefined}
+   */
+  let position;
+  let turn = 0;
   let timer = 0;
   let outage = 0;
   const watch = {state: 'off', watch: watchOther};
@@ -22,22 +46,22 @@ export function live(changed, stateChanged) {
   /** @param {'on' | 'away'} state */
   function set(state) {
     clearTimeout(outage);
+    outage = 0;
     if (watch.state === state) return;
     watch.state = state;
     stateChanged();
   }
 
-  /** A new stream needs a moment, and short interruptions are not shown. */
+  /** An answer needs a moment, and short interruptions are not shown. */
   function connecting() {
-    clearTimeout(outage);
-    outage = setTimeout(() => set('away'), PATIENCE_MILLIS);
+    outage ||= setTimeout(() => set('away'), PATIENCE_MILLIS);
   }
 
-  function close() {
+  /** Ends the stream or the polls. */
+  function stop() {
     stream?.close();
     stream = null;
-    clearTimeout(timer);
-    timer = 0;
+    turn++;
   }
 
   /** Reports a change after a short delay, together with the changes during that delay. */
@@ -48,25 +72,44 @@ export function live(changed, stateChanged) {
     }, QUIET_MILLIS);
   }
 
-  /** @param {string} [from] */
-  function open(from) {
-    stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from, branch: BRANCH}));
+  /** Takes the stream, if this window has a use for it. */
+  function open() {
+    if (stream || !pattern || document.hidden) return;
+    stop();
+    hasClaim = true;
+    claims.postMessage(null);
+    connecting();
+    stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from: position, branch: BRANCH}));
     for (const kind of ['commit', 'skipped', 'state', 'deleted']) stream.addEventListener(kind, update);
     stream.onopen = () => set('on');
     stream.onerror = () => {
-      if (watch.state === 'on') connecting();
-      // The browser connects again by itself, except after an answer that is an error.
-      if (stream?.readyState === EventSource.CLOSED) {
-        close();
-        timer = setTimeout(reopen, RETRY_MILLIS);
-      }
+      connecting();
+      // The browser connects again by itself, except after an answer that is an error. A poll finds out which error it is.
+      if (stream?.readyState !== EventSource.CLOSED) return;
+      position = undefined;
+      poll();
     };
   }
 
-  function reopen() {
-    timer = 0;
-    open();
-    update();
+  /** Looks for changes without the stream. The window with the claim returns to the stream once the server answers. */
+  async function poll() {
+    stop();
+    const mine = turn;
+    await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+    if (mine !== turn) return;
+    connecting();
+    try {
+      const head = await ifFound(newest());
+      const differs = !head || (await mayDiffer(pattern, position, head));
+      if (mine !== turn) return;
+      position = head ?? undefined;
+      if (differs) update();
+      set('on');
+      if (hasClaim) open();
+    } catch (problem) {
+      asProblem(problem);
+    }
+    if (mine === turn) poll();
   }
 
   /**
@@ -75,26 +118,30 @@ export function live(changed, stateChanged) {
    * @param {string} [from]
    */
   function watchOther(next, from) {
-    if (next === pattern && (stream || !next)) return;
-    pattern = next;
-    close();
-    if (!next) {
-      clearTimeout(outage);
-      watch.state = 'off';
-    } else if (!document.hidden) {
-      if (watch.state === 'off') watch.state = 'on';
-      connecting();
-      open(from);
+    if (next === pattern) {
+      if (stream) position = from;
+      return;
     }
+    stop();
+    clearTimeout(timer);
+    clearTimeout(outage);
+    [pattern, position, timer, outage] = [next, from, 0, 0];
+    if (!next) watch.state = 'off';
+    else if (watch.state === 'off') watch.state = 'on';
+    open();
   }
 
-  // Browsers allow few connections to one server, so that tabs in the background must not keep theirs.
+  claims.onmessage = () => {
+    hasClaim = false;
+    if (stream) poll();
+  };
+  addEventListener('focus', open);
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden) {
-      close();
-    } else if (pattern && !stream) {
-      reopen();
-    }
+    stop();
+    if (document.hidden || !pattern) return;
+    position = undefined; // one update costs less than the events of hours
+    open();
+    update();
   });
   return watch;
 }
