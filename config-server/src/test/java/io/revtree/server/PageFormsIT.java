@@ -84,7 +84,7 @@ class PageFormsIT {
             browser.preview();
             assertThat(browser.all("dialog .row .value"))
                     .map(WebElement::getText)
-                    .containsExactly("8080", "\"8080\"", "null", "\"\"", "[]", "{}");
+                    .containsExactly("a", "b", "c", "d", "e", "8080", "\"8080\"", "null", "\"\"", "[]", "{}");
             browser.commit();
 
             assertThat(cable("a")).contains("\"a\\r\\nb\\nc\\r\\nd\\r\\ne\"", "\"x\\ry\\r\\n\"");

@@ -1,7 +1,7 @@
 // The changes of a commit, a comparison or a preview: a card for each node.
 import {html, nothing} from './lit/lit-html.js';
 import {difference} from './difference.js';
-import {isNested} from './outline.js';
+import {hasLines} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {secretNote} from './secrets.js';
@@ -83,7 +83,7 @@ function fields(change, lines, {noteOf, actionOf}) {
   const whole = pairOf(change);
   /** @param {Pair} pair */
   const cells = (pair) =>
-    isNested(pair.before) || isNested(pair.after)
+    hasLines(pair.before) || hasLines(pair.after)
       ? html`<td class="nested" colspan=${columns}>${difference(pair, {lines, actionOf: action})}</td>`
       : html`<th scope="row">${pair.steps[0]}</th>
           ${kind === 'ADD' ? nothing : html`<td class="before">${shown(pair.before, pair.after)}</td>`}

@@ -5,7 +5,7 @@ import {changes} from './changes.js';
 import {difference} from './difference.js';
 import {submitted} from './dom.js';
 import {commitAt} from './heading.js';
-import {isNested} from './outline.js';
+import {hasLines} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {proposeButton} from './proposals.js';
@@ -140,7 +140,7 @@ async function nodes(a, b, from, to) {
   const equal = Object.keys(left).filter((name) => !different.includes(name));
   /** @param {string} name */
   const row = (name) =>
-    isNested(left[name]) || isNested(right[name])
+    hasLines(left[name]) || hasLines(right[name])
       ? html`<tr>
           <td class="nested" colspan="3">${difference(Pair.of(left, right).at(name))}</td>
         </tr>`

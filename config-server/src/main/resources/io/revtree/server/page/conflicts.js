@@ -3,7 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {changes, pairOf} from './changes.js';
 import {idOf, isAboutChildren, valueOn} from './conflict-sides.js';
 import {difference} from './difference.js';
-import {isNested, nameOf} from './outline.js';
+import {hasLines, isNested, nameOf} from './outline.js';
 import {Pair} from './pairs.js';
 import {shortLabel, stepsOf, valueAt} from './pointers.js';
 import {secretNote} from './secrets.js';
@@ -129,7 +129,7 @@ const isRun = ({values}) => Object.values(values).some(({count}) => count);
 function base(conflict) {
   if (isAboutChildren(conflict)) return nothing;
   const value = valueOn(conflict, 'base');
-  if (isNested(value))
+  if (hasLines(value))
     return html`<details class="base">
       <summary>Before both changes</summary>
       ${yaml(value, LINES)}
@@ -160,8 +160,8 @@ function offer(conflict, side, story, lists) {
   if (story?.changes?.changes.some(({path}) => path !== conflict.path))
     return changes(story.changes.changes, story.changes.change_count, {isLinked: false});
   if (isRun(conflict) && !value) return html`<span class="unset">no element here</span>`;
-  if (!isNested(value)) return html`${shown(value, valueOn(conflict, other))}${secretNote({before, after: value})}`;
+  if (!hasLines(value)) return html`${shown(value, valueOn(conflict, other))}${secretNote({before, after: value})}`;
   const pair = Pair.of(before, value);
   if (pair.isEqual) return conflict.field ? 'Stays as it was.' : 'Stays, with changes inside.';
-  return pair.hasParts && !conflict.oneof ? difference(pair, {lines: LINES}) : yaml(value, LINES);
+  return (pair.hasParts || !isNested(value)) && !conflict.oneof ? difference(pair, {lines: LINES}) : yaml(value, LINES);
 }

@@ -4,6 +4,8 @@ import {foldable} from './folds.js';
 import {isNested, lineCount, nameOf, namingStep, scalar} from './outline.js';
 import {label, pointerOf} from './pointers.js';
 import {isSealed, secretNote} from './secrets.js';
+import {textDifference} from './text-difference.js';
+import {isBlock} from './texts.js';
 import {fold, gap, heading, key, line, summary, typeName, valueLines} from './yaml-lines.js';
 
 /** @import {Folds} from './folds.js' */
@@ -36,10 +38,10 @@ const idOf = (pair) => `${pointerOf(pair.oldSteps)} ${pointerOf(pair.steps)}`;
  * @param {unknown} other
  */
 function excerpt(value, other) {
-  const text = scalar(value);
+  const text = scalar(value, other);
   if (typeof value !== 'string' || typeof other !== 'string' || Math.max(value.length, other.length) <= CONTEXT)
     return ['', text, ''];
-  const [mine, theirs] = [text, scalar(other)].map((one) => one.split(/(?<=\s)/));
+  const [mine, theirs] = [text, scalar(other, value)].map((one) => one.split(/(?<=\s)/));
   const length = Math.min(mine.length, theirs.length);
   let [start, end] = [0, 0];
   while (start < length && mine[start] === theirs[start]) start++;
@@ -175,6 +177,16 @@ function pairLines(drawing, pair, depth, isWhole, neighbour) {
     const startsFolded = typeof step === 'number' || lineCount(after, FEW_LINES) > FEW_LINES;
     return valueLines(folds, {...top, startsFolded}, (part) => (part.steps === steps && moved) || {style: 'same'});
   }
+  const states = [pair.before, after];
+  if (states.some(isBlock) && states.every((one) => typeof one === 'string' && !isSealed(one))) {
+    const isOpen = folds.isOpen(id, true, FEW_MEMBERS);
+    return line(
+      depth,
+      fold(folds, id, html`${key(step, after)}<span class="about">lines differ</span>`),
+      moved || {style: 'touched', side: actionOf?.(pair)},
+      isOpen ? textDifference(folds, id, pair, depth + 1) : nothing,
+    );
+  }
   if (!pair.hasParts)
     return html`${stateLines(drawing, pair, 'before', depth)}${stateLines(drawing, pair, 'after', depth)}`;
 
@@ -212,7 +224,7 @@ function pairLines(drawing, pair, depth, isWhole, neighbour) {
 }
 
 /**
- * Shows the difference of a pair of which at least one state is nested.
+ * Shows the difference of a pair of which at least one state has lines.
  * @param {Pair} pair
  * @param {Remarks & {lines?: number}} options `lines` says how many may be unfolded at first
  */

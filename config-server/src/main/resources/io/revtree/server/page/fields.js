@@ -3,13 +3,14 @@ import {html, nothing} from './lit/lit-html.js';
 import * as edits from './edits.js';
 import {foldable} from './folds.js';
 import {arrival} from './origins.js';
-import {isNested, stepsIn} from './outline.js';
+import {hasLines, isNested, stepsIn} from './outline.js';
 import {isEqual, Pair} from './pairs.js';
 import {pointerOf} from './pointers.js';
 import {putBackButton, putBackFrom} from './put-back.js';
 import {targetLink} from './references.js';
 import {covers} from './rights.js';
 import {isSealed, revealable} from './secrets.js';
+import {distinct} from './texts.js';
 import {editButton} from './value-editor.js';
 import {commitLink, differing, shown, text} from './values.js';
 import {valueLines} from './yaml-lines.js';
@@ -53,7 +54,7 @@ function putBackField(page, seen, node, field) {
   const {values, now, origins} = node;
   const earlier = seen.at ? values : origins.fields.get(name)?.before;
   if (!earlier || !now || !isWritable(seen, node, field) || !differing(earlier, now).includes(name)) return nothing;
-  const old = isSealed(earlier[name]) ? '' : text(earlier[name]);
+  const old = isSealed(earlier[name]) ? '' : distinct(text(earlier[name]), now[name]);
   const run = () => edits.putBack(page, seen, now, field, earlier);
   return putBackButton(page, [name], run, old && old.length < 11 ? `Put back to ${old}` : undefined);
 }
@@ -75,7 +76,7 @@ const target = ({at}, {references}, field, steps) => (field.refers_to ? targetLi
 const valueNow = ({values, now}, name) =>
   now && !isEqual(now[name], values[name])
     ? html` <small
-        >${typeof now[name] === 'object' || isSealed(now[name]) ? 'differs now' : `now ${text(now[name]) || 'not set'}`}</small
+        >${typeof now[name] === 'object' || hasLines(now[name]) || isSealed(now[name]) ? 'differs now' : `now ${distinct(text(now[name]), values[name]) || 'not set'}`}</small
       >`
     : nothing;
 
@@ -190,7 +191,7 @@ export function fields(page, seen, node) {
               </tr>
             </thead>
             <tbody>
-              ${stored.filter(isSet).map((field) => (isNested(values[field.name]) ? nestedRow(field) : plainRow(field)))}
+              ${stored.filter(isSet).map((field) => (hasLines(values[field.name]) ? nestedRow(field) : plainRow(field)))}
             </tbody>
           </table>`
     }

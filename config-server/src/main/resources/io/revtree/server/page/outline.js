@@ -2,6 +2,7 @@
 import {toJson} from './json.js';
 import {member} from './pointers.js';
 import {isSealed, SEALED} from './secrets.js';
+import {distinct, isBlock, linesOf, lookAlike} from './texts.js';
 
 const TYPE = '@type';
 const NAMES = ['name', 'id', 'key'];
@@ -31,10 +32,16 @@ export function stepsIn(value) {
 }
 
 /**
- * Returns whether a value needs lines below its own.
+ * Returns whether a value has parts.
  * @param {unknown} value
  */
 export const isNested = (value) => (Array.isArray(value) ? value.length > 0 : stepsIn(value).length > 0);
+
+/**
+ * Returns whether a value needs lines below its own.
+ * @param {unknown} value
+ */
+export const hasLines = (value) => isNested(value) || isBlock(value);
 
 /**
  * Returns the full name of the type of an Any; empty for any other value.
@@ -48,11 +55,13 @@ export function typeOf(value) {
 /**
  * Returns a value that is not nested as YAML writes it.
  * @param {unknown} value
+ * @param {unknown} [other] the value that it is compared with
  */
-export function scalar(value) {
+export function scalar(value, other) {
   if (typeOf(value)) return '';
   if (isSealed(value)) return SEALED;
-  return typeof value === 'string' && !AMBIGUOUS.test(value) ? value : toJson(value);
+  if (lookAlike(value, other)) return distinct(String(value), other);
+  return typeof value === 'string' && (isBlock(value) || !AMBIGUOUS.test(value)) ? value : toJson(value);
 }
 
 /** @param {string} text */
@@ -65,7 +74,7 @@ export const shortened = (text) =>
  * @param {number} limit
  */
 export function lineCount(value, limit) {
-  let count = 1;
+  let count = 1 + (isBlock(value) ? linesOf(value).length : 0);
   for (const step of stepsIn(value)) {
     if (count > limit) break;
     count += lineCount(value[step], limit - count);

@@ -8,6 +8,7 @@ import {childMarks, followChildren} from './marks.js';
 import * as places from './places.js';
 import {rightsAtEach} from './rights.js';
 import {badge, isSealed} from './secrets.js';
+import {distinct} from './texts.js';
 import {text} from './values.js';
 
 const ROWS = 100;
@@ -165,7 +166,9 @@ export async function rows(page, url, seen, count) {
 
 /** @param {unknown} value */
 const cell = (value) =>
-  html`<td title=${text(value) || nothing}><span class="value">${isSealed(value) ? badge : text(value)}</span></td>`;
+  html`<td title=${text(value) || nothing}>
+    <span class="value">${isSealed(value) ? badge : distinct(text(value))}</span>
+  </td>`;
 
 /**
  * @param {Seen} seen

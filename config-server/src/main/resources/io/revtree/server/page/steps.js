@@ -8,6 +8,7 @@ import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {label, shortLabel, valueAt} from './pointers.js';
 import {secretChange, withoutSealed} from './secrets.js';
+import {distinct, isBlock} from './texts.js';
 import {commitLink, text} from './values.js';
 
 const STATES = 1000;
@@ -78,13 +79,15 @@ function step({before, after, oldSteps, steps, isMoved}, node) {
   if (isMoved) return html`${name} <bdi class="value">${nameOf(after)}</bdi> moved from #${oldSteps.at(-1)}`;
   const ofSecret = secretChange({before, after});
   if (ofSecret) return html`${name} <span class="secret-change">${ofSecret}</span>`;
+  if (isBlock(before) && isBlock(after)) return html`${name} has other lines`;
   /** @param {unknown} value */
   const side = (value) =>
     value === undefined
       ? 'unset'
       : isNested(value)
         ? (typeof position.at(-1) === 'number' && nameOf(value)) || summaryOf(value)
-        : (text(before) !== text(after) && text(value)) || withoutSealed(toJson(value));
+        : (text(before) !== text(after) && distinct(text(value), value === before ? after : before)) ||
+          withoutSealed(toJson(value));
   const isWhole = typeof position.at(-1) === 'number' || isNested(before ?? after);
   if (isWhole && before === undefined) return html`${name} added <ins>${side(after)}</ins>`;
   if (isWhole && after === undefined) return html`${name} removed <del>${side(before)}</del>`;

@@ -4,6 +4,7 @@ import {toJson} from './json.js';
 import {isNested, summaryOf, typeOf} from './outline.js';
 import * as places from './places.js';
 import {badge, isSealed, SEALED, withoutSealed} from './secrets.js';
+import {distinct} from './texts.js';
 
 /** @type {[number, Intl.RelativeTimeFormatUnit][]} */
 const STEPS = [
@@ -56,7 +57,7 @@ export function shown(value, other) {
   if (isSealed(value)) return html`<span class="value">${badge}</span>`;
   const isPlain = typeof value !== 'object' && value !== '' && (other === undefined || typeof other === typeof value);
   return html`<span class="value"
-    >${isNested(value) ? summaryOf(value) : isPlain ? String(value) : typeOf(value) || toJson(value)}</span
+    >${isNested(value) ? summaryOf(value) : isPlain ? distinct(String(value), other) : typeOf(value) || toJson(value)}</span
   >`;
 }
 

@@ -5,6 +5,7 @@ import {foldable} from './folds.js';
 import {isNested, lineCount, nameOf, namingStep, scalar, stepsIn, summaryOf, typeOf} from './outline.js';
 import {below} from './pointers.js';
 import {badge, isSealed} from './secrets.js';
+import {isBlock, linesOf} from './texts.js';
 
 /** @import {Folds} from './folds.js' */
 
@@ -157,6 +158,27 @@ function partLines(folds, {value, steps, id, depth}, annotate) {
 }
 
 /**
+ * Shows a text below its key, at the full width. As in YAML, `|-` begins one without a line break at its end.
+ * @param {Folds} folds
+ * @param {Part} part
+ * @param {Extras} extras
+ */
+function blockLines(folds, {value, steps, id, depth, startsFolded}, extras) {
+  const {length} = linesOf(value);
+  const isOpen = folds.isOpen(id, !startsFolded, length);
+  const head = html`${key(steps.at(-1), value)}<span class="index">${value.endsWith('\n') ? '|' : '|-'}</span>`;
+  const count = html`<span class="about">${length === 1 ? 'one line' : `${length.toLocaleString('en')} lines`}</span>`;
+  return line(
+    depth,
+    fold(folds, id, html`${head}${isOpen ? nothing : count}`),
+    extras,
+    isOpen
+      ? line(depth + 1, html`<span class="value">${value}</span>`, {style: `text ${extras.style ?? ''}`})
+      : nothing,
+  );
+}
+
+/**
  * Shows a part with the lines below it.
  * @param {Folds} folds
  * @param {Part} part
@@ -167,6 +189,7 @@ export function valueLines(folds, part, annotate) {
   const {value, steps, id, depth} = part;
   const step = steps.at(-1);
   const head = html`${key(step, value)}${typeName(value)}`;
+  if (isBlock(value)) return blockLines(folds, part, annotate(part, false));
   if (!isNested(value)) {
     const extras = annotate(part, false);
     const isName = typeof steps.at(-2) === 'number' && namingStep({[String(step)]: value});
@@ -189,8 +212,8 @@ export function valueLines(folds, part, annotate) {
 }
 
 /**
- * Shows a nested value by itself.
- * @param {object} value
+ * Shows a value with lines by itself.
+ * @param {object | string} value
  * @param {number} [lines] how many lines may be unfolded at first
  */
 export const yaml = (value, lines) =>
