@@ -96,7 +96,7 @@ class PageConcurrencyIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=main~1");
             colleaguePatches(DEVICE, "{\"vlan\": 13, \"model\": \"G5\"}");
-            browser.find("button[aria-label='Put back vlan']").click();
+            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
             assertThat(browser.find("dialog .conflict").getText()).contains("13", "7");
             browser.find("dialog button", "Cancel").click();
 

@@ -93,7 +93,7 @@ class PageIT {
                     .contains("12")
                     .contains("Bruno");
 
-            operator.find("button[aria-label='Put back vlan']").click();
+            operator.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
             WebElement preview = operator.find("dialog[open]");
             assertThat(preview.getText()).contains("12").contains("7").contains("anna");
             operator.find("dialog button.main").click();
@@ -192,7 +192,7 @@ class PageIT {
     void aPreviewHasNoLinksThatWouldLeaveIt() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
-            browser.find("button[aria-label='Put back vlan']").click();
+            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
 
             assertThat(browser.find("dialog .place").getText()).contains("/devices/olt-01");
             assertThat(browser.all("dialog a")).isEmpty();
@@ -326,10 +326,10 @@ class PageIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=" + first);
             assertThat(browser.find("main tr", "vlan").getText()).contains("7").contains("now 12");
-            browser.find("button[aria-label='Put back vlan']").click();
+            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
             browser.find("dialog button.main").click();
             browser.awaitGone("dialog");
-            browser.awaitGone("button[aria-label='Put back vlan']");
+            browser.awaitGone("[aria-label^='Put back'][aria-label$=' vlan']");
 
             assertThat(device("/devices/olt-01").getVlan()).isEqualTo(7);
             assertThat(device("/devices/olt-01").getVendor()).isEqualTo("Lumen");
@@ -421,7 +421,8 @@ class PageIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             assertThat(browser.find("main tr", "vlan").getText()).contains("12");
-            assertThat(browser.all("button[aria-label='Put back vlan']")).isEmpty();
+            assertThat(browser.all("[aria-label^='Put back'][aria-label$=' vlan']"))
+                    .isEmpty();
             assertThat(browser.find(".actions").getText()).doesNotContain("Compare");
 
             browser.find("td .commit").click();
@@ -641,10 +642,29 @@ class PageIT {
                 assertThat(browser.violationsInTheDark()).as(place).isEmpty();
             }
             browser.go(DEVICE);
-            browser.find("button[aria-label='Put back vlan']").click();
+            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
             browser.find("dialog[open]");
             assertThat(browser.violations()).as("the dialog").isEmpty();
             assertThat(browser.violationsInTheDark()).as("the dialog").isEmpty();
+        }
+    }
+
+    @Test
+    void timesAdvanceWithoutAChange() {
+        try (Browser browser = Browser.open(network.server)) {
+            browser.go("/log");
+            browser.run("const later = Date.now() + 2.5 * 3600_000; Date.now = () => later;");
+            browser.find(".log time", "2 hours ago");
+        }
+    }
+
+    @Test
+    void aCopiedTableHasOneLineForEachRow() {
+        try (Browser browser = Browser.open(network.server)) {
+            browser.go("/tree/devices?column=vlan");
+            String copied = browser.run(
+                    "getSelection().selectAllChildren(document.querySelector('tbody')); return `${getSelection()}`;");
+            assertThat(copied.strip().lines()).containsExactly("olt-01\t12", "olt-02\t8");
         }
     }
 }

@@ -49,7 +49,7 @@ class PagePicturesIT {
             browser.find("tr", "night shift");
             take(browser, "node.png");
             browser.resize(1100, 770);
-            browser.find("button[aria-label='Put back vlan']").click();
+            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
             browser.find("dialog[open]");
             take(browser, "change.png");
             browser.go("/branches");

@@ -135,7 +135,7 @@ export async function logView(page, url) {
                   <a
                     class="then"
                     href=${places.href(path || '/', commit.id)}
-                    aria-label="State at ${commit.id.slice(0, 12)}"
+                    aria-label="View this state: ${commit.id.slice(0, 12)}"
                     >View this state</a
                   >
                   ${commitId(commit)}

@@ -18,7 +18,7 @@ import {stateAt} from './steps.js';
  * @type {(page: Page, steps: Step[], run: () => Promise<unknown>, text?: string) => unknown}
  */
 export const putBackButton = (page, steps, run, text = 'Put back') =>
-  html`<button type="button" class="small" aria-label="Put back ${label(steps)}" @click=${page.action(run)}>
+  html`<button type="button" class="small" aria-label="${text}: ${label(steps)}" @click=${page.action(run)}>
     ${text}
   </button>`;
 

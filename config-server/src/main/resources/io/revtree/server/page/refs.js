@@ -82,7 +82,7 @@ export async function refsView(page, url) {
   const hasMore = (all) => Object.keys(all).length > ROWS;
   /** @param {Event} event */
   const find = (event) => page.go(places.link('/branches', {begins: entered(submitted(event), 'begins')}));
-  const search = html`<form class="pager" role="search" @submit=${find}>
+  const search = html`<form class="pager" role="search" aria-label="Filter of names" @submit=${find}>
     <input
       name="begins"
       .value=${begins}

@@ -120,7 +120,7 @@ export async function rows(page, url, seen, count) {
   return html`<div class="tools">
       ${
         hasKeys
-          ? html`<form class="pager" role="search" @submit=${find}>
+          ? html`<form class="pager" role="search" aria-label="Filter of keys" @submit=${find}>
               <input
                 name="key"
                 .value=${key}

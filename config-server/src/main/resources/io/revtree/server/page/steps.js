@@ -140,7 +140,7 @@ export function steps(path, log, pairs) {
     const changed = [...(pair?.differences() ?? [])];
     return html`<li>
       ${commitLink(commit)}
-      <a class="then" href=${places.href(path, commit.id)} aria-label="State at ${commit.id.slice(0, 12)}"
+      <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${commit.id.slice(0, 12)}"
         >View this state</a
       >
       ${

@@ -1,5 +1,6 @@
 // How values, times and commits are shown in a line.
 import {html, nothing} from './lit/lit-html.js';
+import {elements} from './dom.js';
 import {toJson} from './json.js';
 import {isNested, summaryOf, typeOf} from './outline.js';
 import * as places from './places.js';
@@ -15,16 +16,17 @@ const STEPS = [
   [12, 'month'],
   [Infinity, 'year'],
 ];
+const TICK_MILLIS = 2000;
 const relative = new Intl.RelativeTimeFormat('en');
 
 /** @param {string} iso */
 export const exactTime = (iso) => new Date(iso).toLocaleString();
 
 /**
- * Shows a time as the distance from now; the exact time is its title.
+ * Returns the distance of a time from now.
  * @param {string} iso
  */
-export function time(iso) {
+function distance(iso) {
   let amount = (Date.parse(iso) - Date.now()) / 1000;
   let [[, unit]] = STEPS;
   for (const [size, name] of STEPS) {
@@ -32,9 +34,37 @@ export function time(iso) {
     if (Math.abs(amount) < size) break;
     amount /= size;
   }
-  const text = unit === 'second' ? 'just now' : relative.format(Math.trunc(amount), unit);
-  return html`<time datetime=${iso} title=${exactTime(iso)}>${text}</time>`;
+  return unit === 'second' ? 'just now' : relative.format(Math.trunc(amount), unit);
 }
+
+/** The distance of a time from now, which advances without a new view. */
+class TimeDistance extends HTMLElement {
+  #iso = '';
+
+  /** @param {string} iso */
+  set iso(iso) {
+    this.#iso = iso;
+    this.draw();
+  }
+
+  draw() {
+    const words = distance(this.#iso);
+    if (this.textContent !== words) this.textContent = words;
+  }
+}
+
+customElements.define('time-distance', TimeDistance);
+
+setInterval(() => {
+  for (const one of /** @type {TimeDistance[]} */ (elements('time-distance'))) one.draw();
+}, TICK_MILLIS);
+
+/**
+ * Shows a time as the distance from now; the exact time is its title.
+ * @param {string} iso
+ */
+export const time = (iso) =>
+  html`<time datetime=${iso} title=${exactTime(iso)}><time-distance .iso=${iso}></time-distance></time>`;
 
 /**
  * Returns a value as a line of text.
