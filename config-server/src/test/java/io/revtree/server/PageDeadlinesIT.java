@@ -55,4 +55,27 @@ class PageDeadlinesIT {
             browser.awaitOtherText("[role=timer]", before);
         }
     }
+
+    @Test
+    void aPhoneFoldsTheHeaderAndTheBanner() throws IOException {
+        try (ServedNetwork network = new ServedNetwork();
+                Browser browser = Browser.open(network.server)) {
+            CommitOptions waiting = CommitOptions.standard().confirmWithin(Duration.ofHours(2));
+            network.root.with(waiting).remove("/devices/olt-01");
+            network.root.with(waiting).remove("/devices/olt-02");
+            browser.usePhone();
+            browser.go("/tree/");
+            browser.find(".deadlines", "2 commits have a deadline");
+            assertThat(browser.find("main").getRect().getY()).isLessThan(120);
+            assertThat(browser.violations()).isEmpty();
+
+            browser.find(".deadlines button", "Show").click();
+            browser.find(".deadline button", "Confirm").click();
+            browser.find(".deadline.confirmed");
+            browser.find(".top button", "Menu").click();
+            browser.find("nav a", "History").click();
+            browser.find("h1", "History");
+            assertThat(browser.find(".top nav").isDisplayed()).isFalse();
+        }
+    }
 }

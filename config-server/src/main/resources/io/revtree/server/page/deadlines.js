@@ -52,6 +52,9 @@ let nextPoll = 0;
 let lastPoll = -Infinity;
 let ticker = 0;
 
+/** Whether a narrow screen shows each of several rows. */
+let isUnfolded = false;
+
 /** The last event, for screen readers. The countdown is not spoken. */
 let news = '';
 
@@ -96,6 +99,7 @@ function learn(status, since) {
 export function track(status) {
   learn(status, performance.now());
   decidable.set(status.commit, true);
+  isUnfolded = true;
   draw();
   const section = element('section', deadlines);
   section?.scrollTo(0, section.scrollHeight); // its row is the last
@@ -196,13 +200,17 @@ function clock(seconds) {
 const outcome = ({state, reason = ''}) =>
   state === 'CONFIRMED' ? reason.replace(/^./, (first) => first.toUpperCase()) : `Taken back: ${reason}`;
 
+/** @param {Row} row */
+const secondsLeft = ({status, since}) => Math.max(0, Math.ceil(status.left - (performance.now() - since) / 1000));
+
 /**
  * Returns the class of a row, and its first words.
  * @param {Row} row
  * @returns {[string, unknown]}
  */
-function verdict({status, since}) {
-  const left = Math.ceil(status.left - (performance.now() - since) / 1000);
+function verdict(row) {
+  const {status} = row;
+  const left = secondsLeft(row);
   switch (status.state) {
     case 'CONFIRMED':
       return ['confirmed', outcome(status)];
@@ -257,6 +265,30 @@ function line(row) {
   </div>`;
 }
 
+/** Shows the line above several rows, which stands for them on a narrow screen. */
+function overview() {
+  const waiting = open();
+  /** @type {(state: Deadline['state'], words: string) => string} */
+  const ended = (state, words) => {
+    const {length} = [...rows.values()].filter(({status}) => status.state === state);
+    return length ? `${length} ${words}` : '';
+  };
+  const parts = [
+    waiting.length &&
+      `${waiting.length} ${waiting.length > 1 ? 'commits have' : 'commit has'} a deadline: ${clock(Math.min(...waiting.map(secondsLeft)))}`,
+    ended('TAKEN_BACK', 'taken back'),
+    ended('CONFIRMED', 'confirmed'),
+  ];
+  const toggle = () => {
+    isUnfolded = !isUnfolded;
+    draw();
+  };
+  return html`<p class="count ${isUnfolded ? '' : 'folded'}">
+    ${parts.filter(Boolean).join(' · ')}
+    <button class="small" aria-expanded=${isUnfolded} @click=${toggle}>${isUnfolded ? 'Hide' : 'Show'}</button>
+  </p>`;
+}
+
 function draw() {
   const focused = element(':focus', deadlines);
   const lines = new Map([...rows].map(([commit, row]) => [commit, line(row)]));
@@ -266,8 +298,7 @@ function draw() {
       ${
         rows.size
           ? html`<section aria-label="Commits with a deadline" tabindex="0">
-              ${isUnreachable && open().length ? away : nothing}
-              ${open().length > 1 ? html`<p class="count">${open().length} commits have a deadline.</p>` : nothing}
+              ${isUnreachable && open().length ? away : nothing} ${rows.size > 1 ? overview() : nothing}
               <keyed-list role="list" .items=${lines}></keyed-list>
             </section>`
           : nothing

@@ -43,6 +43,7 @@ export function listenToKeys(page) {
  */
 function press(page, key) {
   if (key === '/') {
+    element('.top.folded .menu')?.click();
     /** @type {HTMLInputElement | null} */ (element('input[type=search]'))?.select();
     return true;
   }

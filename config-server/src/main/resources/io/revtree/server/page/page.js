@@ -60,6 +60,9 @@ let turn = 0;
 let isLoading = false;
 let notice = '';
 
+/** Whether a narrow screen shows the whole header. */
+let isMenuOpen = false;
+
 /**
  * The divergence of a branch other than the server's own.
  * @type {import('./branch-bar.js').BranchStanding | null}
@@ -251,7 +254,7 @@ function frame(url, content) {
   /** @type {(route: string, text: string) => unknown} */
   const link = (route, text) =>
     html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
-  return html`<header class="top">
+  return html`<header class="top ${isMenuOpen ? '' : 'folded'}">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
       <a class="brand" href=${places.href('/')}><img src=${places.ICON} alt="" />Revtree</a>
       <button
@@ -270,6 +273,7 @@ function frame(url, content) {
         </svg>
         <bdi>${page.branch}</bdi>
       </button>
+      <button class="menu" aria-expanded=${isMenuOpen} @click=${toggleMenu}>Menu</button>
       <nav aria-label="Main">
         ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
         ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
@@ -313,6 +317,11 @@ function frame(url, content) {
     ${deadlines} ${warnings(page)} ${divergence ? branchBar(page, divergence) : nothing}
     <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>
     ${toasts}`;
+}
+
+function toggleMenu() {
+  isMenuOpen = !isMenuOpen;
+  draw();
 }
 
 async function logOut() {
@@ -359,6 +368,7 @@ let cameFrom = '';
 /** @param {boolean} discards whether the input of a form is no longer needed */
 function leave(discards) {
   scrolls.set(entry, scrollY);
+  isMenuOpen = false;
   /** @type {HTMLDialogElement | null} */ (element('dialog[open]'))?.close();
   if (!shown || shown.isLeft) return;
   shown.isLeft = true;
