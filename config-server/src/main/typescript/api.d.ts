@@ -8,6 +8,8 @@ interface Caller {
   name: string;
   role: 'read' | 'write' | 'admin';
   session: boolean;
+  /** A fault of the login that can cost rights, such as groups that the issuer left out. */
+  warning?: string;
   /** Whether the server has a key, and reveals secrets to this caller. */
   can_reveal?: boolean;
   branch: string;

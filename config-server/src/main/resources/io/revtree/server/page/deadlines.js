@@ -50,7 +50,6 @@ let isUnreachable = false;
 let isPolling = false;
 let nextPoll = 0;
 let lastPoll = -Infinity;
-let ticker = 0;
 
 /** Whether a narrow screen shows each of several rows. */
 let isUnfolded = false;
@@ -161,9 +160,9 @@ function tick() {
  * @param {() => void} ended is called when a commit has ended, which can change the view
  */
 export function followDeadlines(shown, ended) {
+  if (!page) setInterval(tick, TICK_MILLIS);
   [page, onEnd] = [shown, ended];
   nextPoll = lastPoll + SOON_MILLIS;
-  ticker ||= setInterval(tick, TICK_MILLIS);
   tick();
 }
 

@@ -1,5 +1,5 @@
 // Views for a place that cannot be shown.
-import {html} from './lit/lit-html.js';
+import {html, nothing} from './lit/lit-html.js';
 import * as places from './places.js';
 
 /** @import {Problem} from './api.js' */
@@ -32,7 +32,7 @@ export const failure = (problem) => ({
  * @param {Caller} caller
  * @returns {View}
  */
-export const withoutRights = ({name}) => ({
+export const withoutRights = ({name, warning}) => ({
   title: 'No rights',
   content: html`<div class="panel blank">
     <h1 tabindex="-1">You have no rights here yet</h1>
@@ -40,6 +40,7 @@ export const withoutRights = ({name}) => ({
       You are logged in as <b><bdi>${name}</bdi></b
       >, but no rule of this server lets you read anything.
     </p>
+    ${warning ? html`<p class="problem">${warning}</p>` : nothing}
     <p>Give this name to an admin, and reload the page once a rule has it.</p>
   </div>`,
 });
