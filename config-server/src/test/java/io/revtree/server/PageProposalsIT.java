@@ -92,7 +92,14 @@ class PageProposalsIT {
             anna.find("dialog button.main").click();
             anna.find("main h1", "Move to the business VLAN");
 
-            ben.go(anna.address());
+            ben.go("/branches?merge=business");
+            assertThat(ben.address()).isEqualTo(anna.address());
+            ben.find("nav a", "Branches").click();
+            assertThat(ben.find(".ref", "See proposal #1").getText()).doesNotContain("Merge into");
+            ben.find(".ref .item", "business").click();
+            assertThat(ben.find(".branch-bar").getText()).doesNotContain("Merge into");
+            ben.find(".branch-bar a", "See proposal #1").click();
+            ben.find(".verdict");
             ben.hold("/approve");
             ben.find("button.main", "Approve").click();
             ben.awaitHeld();

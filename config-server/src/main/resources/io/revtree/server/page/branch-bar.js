@@ -3,11 +3,12 @@ import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
 import {divergences, standing} from './divergence.js';
 import * as places from './places.js';
+import {openProposals, proposalButton} from './proposals.js';
 import {merge} from './refs.js';
 import {branchRights} from './rights.js';
 import {hereOn} from './switcher.js';
 
-/** @typedef {Divergence & {mayUpdate: boolean, mayMerge: boolean}} BranchStanding */
+/** @typedef {Divergence & {mayUpdate: boolean, mayMerge: boolean, proposals: Proposal[]}} BranchStanding */
 
 /**
  * Returns the divergence of the page's branch, and whether the user may merge in each direction; null if there is no such branch.
@@ -20,8 +21,14 @@ export async function divergenceOf(page) {
   const head = await ifFound(get('/v1/branches', {name: branch}));
   const divergence = head && (await divergences({[branch]: head}, caller.branch)).get(branch);
   if (!divergence) return null;
-  const [own, base] = await Promise.all([branchRights(page), branchRights(page, caller.branch)]);
-  return {...divergence, mayUpdate: own.may_write_branch, mayMerge: base.may_write_branch};
+  const [own, base, open] = await Promise.all([branchRights(page), branchRights(page, caller.branch), openProposals()]);
+  const proposals = open.filter((one) => one.branch === branch);
+  return {
+    ...divergence,
+    mayUpdate: own.may_write_branch,
+    mayMerge: base.may_write_branch && !proposals.length,
+    proposals,
+  };
 }
 
 /**
@@ -51,6 +58,7 @@ export function branchBar(page, divergence) {
             >`
           : nothing
       }
+      ${divergence.proposals.map((one) => proposalButton(one))}
     </span>
   </aside>`;
 }

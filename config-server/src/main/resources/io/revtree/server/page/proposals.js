@@ -133,6 +133,16 @@ export async function proposalsView(page, url) {
   };
 }
 
+/** @returns {Promise<Proposal[]>} */
+export const openProposals = async () => (await ifFound(get('/v1/proposals')))?.proposals ?? [];
+
+/**
+ * Shows the link that stands in place of a merge for a branch that is proposed.
+ * @param {Proposal} proposal
+ */
+export const proposalButton = (proposal, style = 'small') =>
+  html`<a class="button ${style}" href=${hrefOf(proposal)}>See proposal #${proposal.id}</a>`;
+
 /**
  * Shows the button that proposes the merge of a branch, or the link to its open proposal; nothing for other revisions.
  * @param {Page} page
@@ -140,15 +150,15 @@ export async function proposalsView(page, url) {
  * @param {string} into
  */
 export async function proposeButton(page, branch, into) {
-  /** @type {[Commit | null, Commit | null, {proposals: Proposal[]} | null]} */
+  /** @type {[Commit | null, Commit | null, Proposal[]]} */
   const [head, target, open] = await Promise.all([
     ifFound(get('/v1/branches', {name: branch})),
     ifFound(get('/v1/branches', {name: into})),
-    ifFound(get('/v1/proposals')),
+    openProposals(),
   ]);
-  if (!head || !target || !open || head.id === target.id) return nothing;
-  const known = open.proposals.find((one) => one.branch === branch && one.into === into);
-  if (known) return html`<a class="button" href=${hrefOf(known)}>See proposal #${known.id}</a>`;
+  if (!head || !target || head.id === target.id) return nothing;
+  const known = open.find((one) => one.branch === branch && one.into === into);
+  if (known) return proposalButton(known, '');
   if (!(await branchRights(page, branch)).may_write_branch) return nothing;
   return html`<button class="main" @click=${() => propose(page, branch, into, head)}>Propose</button>`;
 }

@@ -4,6 +4,7 @@ import {asProblem, get, Problem, send, withQuery} from './api.js';
 import {divergences, standing} from './divergence.js';
 import {entered, report, submitted} from './dom.js';
 import * as places from './places.js';
+import {openProposals, proposalButton} from './proposals.js';
 import {branchRights} from './rights.js';
 import {commitLink} from './values.js';
 
@@ -72,11 +73,15 @@ export async function refsView(page, url) {
   const branches = {...Object.fromEntries(pinned), ...listed};
   /** @type {(name: string) => Promise<[string, boolean]>} */
   const managed = async (name) => [name, (await branchRights(page, name)).may_manage_branch];
-  const [standings, rights, deletable] = await Promise.all([
+  const [standings, rights, deletable, open] = await Promise.all([
     divergences(branches, baseHead.id),
     branchRights(page),
     Promise.all(Object.keys(branches).map(managed)).then((all) => new Map(all)),
+    openProposals(),
   ]);
+  const proposed = new Map(open.filter(({into}) => into === branch).map((one) => [one.branch, one]));
+  const asked = proposed.get(url.searchParams.get('merge') ?? '');
+  if (asked) return {instead: places.link(`/proposals/${asked.id}`)};
   const {can_write, has_rules} = page.caller;
   /** @param {Record<string, Commit>} all */
   const hasMore = (all) => Object.keys(all).length > ROWS;
@@ -137,6 +142,7 @@ export async function refsView(page, url) {
     const isBranch = kind === 'branches';
     const [isShown, isBase] = [isBranch && name === branch, isBranch && name === base];
     const divergence = isBranch ? standings.get(name) : undefined;
+    const proposal = isBranch && proposed.get(name);
     const isDone = isShown || (branch === base && divergence?.merged && divergence.behind > 0);
     return html`<div class="ref">
       <span class="name">
@@ -148,7 +154,7 @@ export async function refsView(page, url) {
       ${commitLink(commit)}
       <span class="do">
         ${isDone ? nothing : comparison(name, isBranch)}
-        ${isBranch && !isDone && rights.may_write_branch ? mergeButton(name) : nothing}
+        ${proposal ? proposalButton(proposal) : isBranch && !isDone && rights.may_write_branch ? mergeButton(name) : nothing}
         ${
           isShown || isBase || !(isBranch ? deletable.get(name) : can_write && !has_rules)
             ? nothing
