@@ -86,6 +86,30 @@ interface Blame {
 interface Changes {
   changes: Change[];
   change_count: number;
+  schema_changes?: SchemaChange[];
+}
+
+interface SchemaChange {
+  text: string;
+  /** Whether it weakens a rule or a secret. */
+  weakens?: boolean;
+}
+
+/** Changes that are read as one: a node with those below it, a rename with all that follows it, or equal edits. */
+interface ChangeGroup {
+  kind: 'REMOVE' | 'MOVE' | 'UPDATE' | 'ADD';
+  count: number;
+  /** The first of the changes. */
+  change: Change;
+  to?: string;
+  references?: number;
+}
+
+/** The numbers of nodes and of targets that a change touches, and one page of its groups. */
+interface ChangeSummary extends Record<'removed' | 'moved' | 'updated' | 'added', number> {
+  reconcilers?: {name: string; removed: number; added: number; moved: number}[];
+  group_count: number;
+  groups: ChangeGroup[];
 }
 
 interface Conflict {
@@ -136,6 +160,7 @@ interface Preview extends Changes, Violations {
   /** The commit that an undo takes back. */
   undone?: Commit;
   conflicts: Conflict[];
+  summary?: ChangeSummary;
 }
 
 /** The answer to a write. */
@@ -156,6 +181,8 @@ interface Proposal {
   confirm_within?: string;
   confirm_when_applied?: string;
   state: 'open' | 'landed' | 'rejected';
+  /** More exact than the state. A list has it only on request. */
+  status?: 'needs_approval' | 'ready' | 'conflicts' | 'blocked' | 'unconfirmed' | 'taken_back';
   ended_by?: string;
   reason?: string;
   commit?: string;
@@ -166,6 +193,11 @@ interface Review {
   /** The newest commit of its branch; absent if that is gone. */
   head?: string;
   change: Preview;
+  /** Absent if the change is too large to group. */
+  summary?: ChangeSummary;
+  /** The commits that the merge brings, newest first. The oldest one is always among them. */
+  commits?: Commit[];
+  commit_count?: number;
   has_hidden: boolean;
   approvals: {approver: string; time: string; change_id: string; why_void?: string}[];
   approvals_missing: number;

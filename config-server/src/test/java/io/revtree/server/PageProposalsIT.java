@@ -65,6 +65,7 @@ class PageProposalsIT {
             assertThat(network.vlan(DEVICE)).isEqualTo(7);
 
             ben.find(".top nav .count", "1");
+            ben.find(".ref .mark", "needs approval");
             ben.find("main .item", "<i>Renumber</i>").click();
             assertThat(ben.find(".review .changes").getText()).contains(DEVICE, "vlan", "7", "12");
             ben.find("main", "unless it is confirmed within 10m");
@@ -74,11 +75,19 @@ class PageProposalsIT {
                     .isGreaterThan(approve.getY() + approve.getHeight());
 
             anna.find(".approvals", "Ben approved");
+            anna.go("/tree" + DEVICE);
+            anna.find(".awaited", "ready to land");
+            anna.find(".awaited a", "<i>Renumber</i>").click();
             anna.find("button.main", "Land").click();
             anna.find(".deadline", "left to confirm");
             ben.find(".verdict", "Landed by Anna");
             ben.awaitGone(".top nav .count");
             assertThat(network.vlan(DEVICE)).isEqualTo(12);
+
+            anna.find(".deadline button", "Take back").click();
+            ben.find(".verdict", "taken back");
+            ben.go("/proposals?all=1");
+            ben.find(".ref .mark", "taken back");
         }
     }
 

@@ -230,4 +230,15 @@ class PageReconcilersIT {
             assertThat(browser.all("main button")).isEmpty();
         }
     }
+
+    @Test
+    void aRenameSaysWhatTheReconcilerWillDo() throws Exception {
+        start().close();
+        try (Browser browser = Browser.open(network.server)) {
+            logIn(browser, Role.WRITE, "/tree" + FIRST + "?rename=1");
+            browser.fill("id", "olt-33");
+            assertThat(browser.preview().getText())
+                    .contains("push will remove 1 target and add 1 target", FIRST + " to /devices/olt-33");
+        }
+    }
 }

@@ -139,7 +139,9 @@ class PageRulesIT {
 
             browser.find("main a", "Rename").click();
             browser.fill("name", "gold, 24/7");
-            assertThat(browser.preview().getText()).contains("/ports/a");
+            assertThat(browser.preview().getText()).contains("renamed", "2 references follow");
+            browser.find("dialog summary").click();
+            browser.find("dialog .changed", "/ports/a");
             browser.commit();
             browser.find("h1", "gold, 24/7");
             browser.find(".referrers li", "/ports/a profile");

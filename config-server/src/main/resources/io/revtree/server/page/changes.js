@@ -15,6 +15,7 @@ const LINES_MIN = 1;
 
 /**
  * @typedef {object} Options
+ * @property {SchemaChange[]} [schema] the changes of the schema, which come first
  * @property {boolean} [isLinked] false where a link to the place would leave what the user is doing
  * @property {(change: Change, field: string) => unknown} [noteOf] returns the content below a field, or nothing; for the
  *     empty name, that below all fields
@@ -28,22 +29,12 @@ const LINES_MIN = 1;
  * @param {Options} options
  */
 export function changes(list, count = list.length, options = {}) {
-  if (!list.length) return html`<p class="empty panel">There is no difference.</p>`;
-  const lines = Math.max(LINES_MIN, LINES / list.length);
-  /** @param {Change} change */
-  const card = (change) =>
-    html`<li class=${KINDS[change.kind]}>
-      <div class="place">
-        <span class="kind">${KINDS[change.kind]}</span> ${
-          options.isLinked === false
-            ? html`<bdi>${change.path}</bdi>`
-            : html`<a href=${places.href(change.path)}>${change.path}</a>`
-        }
-      </div>
-      ${fields(change, lines, options)}${reencodings(change)}
-    </li>`;
-  return html`<ol class="changes">
-      ${list.map(card)}
+  const {schema = []} = options;
+  if (!list.length)
+    return schema.length ? schemaChanges(schema) : html`<p class="empty panel">There is no difference.</p>`;
+  return html`${schemaChanges(schema)}
+    <ol class="changes">
+      ${list.map((change) => card(change, list.length, options))}
     </ol>
     ${
       count > list.length
@@ -51,6 +42,38 @@ export function changes(list, count = list.length, options = {}) {
         : nothing
     }`;
 }
+
+/**
+ * Shows one change as an item of a list.
+ * @param {Change} change
+ * @param {number} among the number of cards that share the unfolded lines
+ * @param {Options & {addition?: unknown, footer?: unknown}} options the addition follows the path
+ */
+export const card = (change, among, options) =>
+  html`<li class=${KINDS[change.kind]}>
+    <div class="place">
+      <span class="kind">${KINDS[change.kind]}</span> ${
+        options.isLinked === false
+          ? html`<bdi>${change.path}</bdi>`
+          : html`<a href=${places.href(change.path)}>${change.path}</a>`
+      }
+      ${options.addition}
+    </div>
+    ${fields(change, Math.max(LINES_MIN, LINES / among), options)}${reencodings(change)}${options.footer}
+  </li>`;
+
+export const WEAKENS = 'may weaken a rule or a secret';
+
+/** @param {SchemaChange[]} list */
+export const schemaChanges = (list = []) =>
+  list.length
+    ? html`<div class="panel schema">
+        <p><b>The schema changes</b></p>
+        <ul class="bare">
+          ${list.map(({text, weakens}) => html`<li class=${weakens ? 'weakens' : nothing}><bdi class="value">${text}</bdi> ${weakens ? html`<b>${WEAKENS}</b>` : nothing}</li>`)}
+        </ul>
+      </div>`
+    : nothing;
 
 /**
  * Returns the names of the fields that are shown for a change.

@@ -1,6 +1,7 @@
 // A container: its heading, its children, and the form for a new one.
 import {html, nothing} from './lit/lit-html.js';
 import {get} from './api.js';
+import {awaitedProposals} from './awaited.js';
 import * as places from './places.js';
 import * as edits from './edits.js';
 import {form} from './form.js';
@@ -41,7 +42,7 @@ export async function container(page, url, seen) {
         <a class="button" href=${places.link('/log', {path, at})}>History</a>
       </div>
     </div>
-    ${past(page, seen)} ${protectionNote(seen)} ${status}
+    ${past(page, seen)} ${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}
     ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
     ${count ? await rows(page, url, seen, count) : isAdding ? nothing : empty(seen, canAdd)}`;
 }

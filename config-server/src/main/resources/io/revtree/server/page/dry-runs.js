@@ -6,6 +6,7 @@ import {idOf, isAboutChildren, storiesOf, withNodes} from './conflict-sides.js';
 /** @import {Stories} from './conflict-sides.js' */
 
 const TRIES = 3;
+const SUMMARIZED = {dry_run: 'true', summary: 'true'};
 
 /** The statuses of a request whose answer was lost, at the browser or at a proxy. */
 const UNANSWERED = [0, 502, 504];
@@ -79,7 +80,7 @@ async function listsOf(request, conflicts) {
 async function dryRuns(change, input, tries = TRIES) {
   const {chosen} = input;
   const request = await requestOf(change, input);
-  const open = await post(request, {dry_run: 'true'});
+  const open = await post(request, SUMMARIZED);
   const conflicts = withNodes(open.conflicts);
   if (!conflicts.length) return {conflicts, lists: [], stories: new Map(), result: open};
   const [lists, stories] = await Promise.all([
@@ -87,7 +88,7 @@ async function dryRuns(change, input, tries = TRIES) {
     storiesOf(conflicts, request, request.head),
   ]);
   if (!conflicts.every((one) => chosen.has(idOf(one)))) return {conflicts, lists, stories, result: null};
-  const result = await post(request, {dry_run: 'true'}, conflicts, (id) => chosen.get(id));
+  const result = await post(request, SUMMARIZED, conflicts, (id) => chosen.get(id));
   if (!result.conflicts.length) return {conflicts, lists, stories, result};
   // Conflicts that are left come from a commit after the request was made.
   if (tries > 1) return dryRuns(change, input, tries - 1);

@@ -21,7 +21,7 @@ const COMMITS = 50;
 const REQUESTS = 5;
 
 /** @typedef {{path: string, author: string, message: string, since: string, until: string}} LogFilter */
-/** @typedef {Commit & {changes: Change[]}} LogEntry */
+/** @typedef {Commit & Changes} LogEntry */
 
 /**
  * Shows the first digits of a commit's id, which every command takes, as a button that copies them.
@@ -82,7 +82,7 @@ export async function commitView(page, url) {
         isHidden(commit)
           ? html`<p class="panel empty">Its author, its message and its changes are hidden from you.</p>`
           : commit.changes
-            ? changes(commit.changes, commit.change_count, {actionOf})
+            ? changes(commit.changes, commit.change_count, {actionOf, schema: commit.schema_changes})
             : html`<p class="panel empty">
                 ${
                   commit.parents.length
@@ -140,7 +140,7 @@ export async function logView(page, url) {
                   >
                   ${commitId(commit)}
                 </span>
-                ${summary(commit.changes)}
+                ${summary(commit)}
               </li>`,
           )}
         </ol>

@@ -1,19 +1,21 @@
 // The dialog that shows a change before it is made, asks for a message, and decides conflicts.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem} from './api.js';
+import {schemaChanges} from './changes.js';
 import {idOf} from './conflict-sides.js';
 import {choices} from './conflicts.js';
 import {deadlineChoice} from './deadline-choice.js';
 import {track} from './deadlines.js';
 import {element, holdOpen, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
+import {effects, groupCards} from './groups.js';
 import * as places from './places.js';
 import {hrefOf, titleOf} from './proposals.js';
 import {passageChoice} from './protection.js';
 import {removalExtent} from './removal.js';
 import {covers} from './rights.js';
 import {announce, toast, toastFailure} from './toast.js';
-import {firstLine, time} from './values.js';
+import {firstLine, some, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
 const OVERTAKEN = 'Somebody changed this in the meantime. Above is what would change now.';
@@ -26,6 +28,22 @@ const takenBack = (undone) =>
     This takes back the change by <b><bdi>${undone.author}</bdi></b
     >, ${time(undone.time)} ${undone.message ? html`(<bdi>${firstLine(undone)}</bdi>)` : nothing}
   </p>`;
+
+/**
+ * Shows the result of a dry run. A rename is one card, unless there are violations to show at their nodes.
+ * @param {Preview} result
+ */
+function planOf(result) {
+  const {summary, schema_changes, ...nodes} = result;
+  if (!summary) return checkedChanges(result);
+  if (!summary.moved || result.violation_count || summary.group_count > summary.groups.length)
+    return html`${effects(summary)}${checkedChanges(result)}`;
+  return html`${schemaChanges(schema_changes)}${effects(summary)}${groupCards(summary.groups)}
+    <details>
+      <summary>The ${some(result.change_count, 'change')} one by one</summary>
+      ${checkedChanges(nodes)}
+    </details>`;
+}
 
 /**
  * Shows a change, and commits it if the user wants it. If others alter it meanwhile, the user sees the new change and
@@ -161,7 +179,7 @@ export async function preview(page, change) {
 
   const view = () => {
     const {result, conflicts} = shown;
-    const canCommit = result?.change_id && result.change_count && !isRefused();
+    const canCommit = result?.change_id && (result.change_count || result.schema_changes?.length) && !isRefused();
     const action = {direct: change.action, propose: 'Propose change', override: 'Override and commit'}[passage];
     const isDanger = passage === 'override' || (change.isRemoval && passage === 'direct');
     return html`<form @submit=${submit}>
@@ -176,7 +194,7 @@ export async function preview(page, change) {
                   <h2>The change</h2>`
               : nothing
           }
-          ${result ? checkedChanges(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
+          ${result ? planOf(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
         </div>
         <div class="decision">
           <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>

@@ -15,8 +15,18 @@ const COUNT_MILLIS = 15_000;
 /** A pause lasts this many times as long as the request before it, since a review can be a large merge. */
 const PAUSE_FACTOR = 5;
 
-/** The marks of the states share their shapes and colours with those of targets. */
-const MARKS = {open: 'due', landed: 'applied', rejected: 'failed'};
+/** The words for the states, each with a mark of targets whose shape and colour it takes. */
+const MARKS = {
+  open: ['open', 'due'],
+  needs_approval: ['needs approval', 'due'],
+  ready: ['ready to land', 'running'],
+  conflicts: ['has conflicts', 'failed'],
+  blocked: ['blocked', 'stopped'],
+  landed: ['landed', 'applied'],
+  unconfirmed: ['landed, not confirmed', 'paused'],
+  taken_back: ['taken back', 'taken-back'],
+  rejected: ['rejected', 'failed'],
+};
 
 let openCount = 0;
 let countTimer = 0;
@@ -28,7 +38,10 @@ export const titleOf = ({id, title}) => title || `Proposal ${id}`;
 export const hrefOf = ({id}) => places.link(`/proposals/${id}`, {branch: ''});
 
 /** @param {Proposal} proposal */
-export const stateMark = ({state}) => html`<span class="mark ${MARKS[state]}">${state}</span>`;
+export function stateMark({state, status}) {
+  const [words, style] = MARKS[status ?? state];
+  return html`<span class="mark ${style}">${words}</span>`;
+}
 
 /**
  * Counts the open proposals now, and then from time to time.
@@ -109,7 +122,7 @@ const row = (proposal) =>
 export async function proposalsView(page, url) {
   const all = url.searchParams.has('all') ? 'true' : '';
   /** @type {() => Promise<{proposals: Proposal[]}>} */
-  const read = () => get('/v1/proposals', {all});
+  const read = () => get('/v1/proposals', {all, status: 'true'});
   const answer = await read();
   return {
     title: 'Proposals',

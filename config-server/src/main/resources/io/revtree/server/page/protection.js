@@ -9,7 +9,8 @@ import {covers} from './rights.js';
 export const protectionNote = ({at, rights}) =>
   !at && covers(rights.protect) && covers(rights.write)
     ? html`<p class="protected">
-        <b>Changes here need a review.</b> Your change becomes a proposal, and takes effect after its approval.
+        <b>Changes here need a review.</b> Your change becomes a proposal, and takes effect once it is approved and
+        landed.
       </p>`
     : nothing;
 

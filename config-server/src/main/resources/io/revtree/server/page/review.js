@@ -1,18 +1,16 @@
 // One proposal, as its reviewer needs it: the change, the approvals, and the next step.
 import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, send, withQuery} from './api.js';
-import {withNodes} from './conflict-sides.js';
-import {conflictList} from './conflicts.js';
+import {schemaChanges} from './changes.js';
 import {track} from './deadlines.js';
 import {copy, element, entered} from './dom.js';
+import {counts, effects} from './groups.js';
 import * as places from './places.js';
 import {hrefOf, refreshing, stateMark, titleOf} from './proposals.js';
+import {IN_GROUPS, proposedChange} from './proposed-change.js';
 import {ask} from './question.js';
-import {time} from './values.js';
-import {checkedChanges, counted} from './violations.js';
-
-/** The number of changes that are shown; the others are counted. */
-const CHANGES_MAX = 1000;
+import {HIDDEN_COMMIT, isHidden, some, time} from './values.js';
+import {counted} from './violations.js';
 
 /**
  * The id of the change that the user has had time to read. The view refreshes itself, so a click can be meant for the change
@@ -21,16 +19,13 @@ const CHANGES_MAX = 1000;
  */
 let readChange;
 
-/** @type {(count: number, noun: string) => string} */
-const some = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
-
 /** @type {ViewLoader} */
 export async function reviewView(page, url, isUpdate) {
   const route = `/v1/proposals/${places.route(url).split('/')[2]}`;
   /** @type {() => Promise<Review>} */
-  const read = () => get(route, {changes: CHANGES_MAX});
+  const read = () => get(route, IN_GROUPS);
   const review = await read();
-  const {proposal, change} = review;
+  const {proposal, change, summary} = review;
   if (!isUpdate) readChange = change.change_id;
   return {
     title: titleOf(proposal),
@@ -44,7 +39,10 @@ export async function reviewView(page, url, isUpdate) {
       </div>
       ${origin(proposal)}
       <div class="review">
-        <section aria-label="The change">${changeOf(review)}</section>
+        <section aria-label="The change">
+          ${schemaChanges(change.schema_changes)}${summary ? [counts(summary), effects(summary)] : nothing}
+          ${commitList(review)}${proposedChange(review)}
+        </section>
         <section class="panel verdict" aria-label="Review">
           ${proposal.state === 'open' ? html`<h2>${headline(review)}</h2>` : ending(proposal)} ${approvals(review)}
           ${proposal.state === 'open' ? nextStep(page, route, review) : nothing}
@@ -83,26 +81,26 @@ function origin(proposal) {
     }`;
 }
 
-/** @param {Review} review */
-function changeOf({proposal, head, change, has_hidden}) {
-  const hidden = has_hidden
-    ? html`<p class="protected">The change has parts that you may not read. They are left out.</p>`
-    : nothing;
-  if (change.conflicts.length) {
-    return html`${hidden}
-      <p class="problem">
-        The branch <bdi>${proposal.into}</bdi> has changed the same values since. Make the change again, or merge
-        <bdi>${proposal.into}</bdi> into
-        <a href=${places.href('/', '', {branch: proposal.branch})}><bdi>${proposal.branch}</bdi></a
-        >.
-      </p>
-      ${conflictList(withNodes(change.conflicts), [proposal.into, 'the proposal'])}`;
-  }
-  if (change.change_count || change.violation_count) return html`${hidden}${checkedChanges(change)}`;
-  if (has_hidden) return hidden;
-  return html`<p class="empty panel">
-    ${head ? 'There is no difference.' : 'The change is not known, because its branch is gone.'}
-  </p>`;
+/**
+ * Shows the commits, oldest first, with their whole messages. Nothing is shown for one that only repeats the heading.
+ * @param {Review} review
+ */
+function commitList({proposal, commits = [], commit_count = 0}) {
+  /** @param {Commit} commit */
+  const isTold = ({author, message}) => author === proposal.proposer && message.trim() === proposal.title;
+  if (commit_count <= 1 && commits.every(isTold)) return nothing;
+  /** @param {Commit} commit */
+  const entry = (commit) =>
+    html`<li>
+      <span>${isHidden(commit) ? HIDDEN_COMMIT : html`<b><bdi>${commit.author}</bdi></b> ${time(commit.time)}`}</span>
+      <a class="then" href=${places.link(`/commit/${commit.id}`)}><code>${places.revision(commit.id)}</code></a>
+      <p class="message" dir="auto">${commit.message.trim()}</p>
+    </li>`;
+  const unlisted = commit_count - commits.length;
+  return html`<ol class="panel log commits" aria-label="Commits">
+    ${commits.toReversed().map(entry)}
+    ${unlisted ? html`<li><a href=${places.link('/log', {at: commits[0].id})}>${some(unlisted, 'more commit')}</a></li>` : nothing}
+  </ol>`;
 }
 
 /**
@@ -118,8 +116,9 @@ function headline({change, approvals: given, approvals_missing, why_not_land}) {
 }
 
 /** @param {Proposal} proposal */
-const ending = ({state, ended_by, reason, commit}) =>
+const ending = ({state, status, ended_by, reason, commit}) =>
   html`<h2>${state === 'landed' ? 'Landed' : 'Rejected'} by <bdi>${ended_by}</bdi></h2>
+    ${status === 'taken_back' ? html`<p class="problem">Its commit was taken back, so the change is not in effect.</p>` : nothing}
     ${reason ? html`<p class="reason"><bdi>${reason}</bdi></p>` : nothing}
     ${commit ? html`<p><a href=${places.link(`/commit/${commit}`)}>See the commit</a></p>` : nothing}`;
 
@@ -193,6 +192,7 @@ function nextStep(page, route, review) {
     ${
       change.change_id
         ? html`<p class="facts">
+            ${change.schema_changes?.length ? html`<b>The schema</b> and` : nothing}
             ${some(change.change_count, 'node')} · change
             <code title=${change.change_id}>${change.change_id.slice(0, 12)}</code>
             ${head ? html`<br />on branch <a href=${places.href('/', '', {branch: proposal.branch})}><bdi>${proposal.branch}</bdi></a>` : nothing}

@@ -1,7 +1,7 @@
 // The history of a node: what each commit changed in its fields.
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
-import {pairOf} from './changes.js';
+import {pairOf, WEAKENS} from './changes.js';
 import {toJson} from './json.js';
 import {isNested, nameOf, summaryOf} from './outline.js';
 import {Pair} from './pairs.js';
@@ -96,9 +96,9 @@ function step({before, after, oldSteps, steps, isMoved}, node) {
 
 /**
  * Shows the first changes of a commit, each with the place that it changed. Descendants of added or removed nodes are left out.
- * @param {Change[]} changes
+ * @param {Changes} commit
  */
-export function summary(changes) {
+export function summary({changes, schema_changes: schema = []}) {
   const whole = changes.filter(({kind}) => kind === 'ADD' || kind === 'REMOVE').map(({path}) => `${path}/`);
   const tops = changes.filter(({path}) => !whole.some((above) => path.startsWith(above)));
   /** @param {Change} change */
@@ -120,8 +120,9 @@ export function summary(changes) {
       ${what}${more.length ? ` and ${more.length} more` : nothing}
     </li>`;
   };
-  return changes.length
+  return changes.length || schema.length
     ? html`<ul class="steps">
+        ${schema.length ? html`<li><b>schema changed${schema.some(({weakens}) => weakens) ? `: ${WEAKENS}` : ''}</b></li>` : nothing}
         ${tops.slice(0, SUMMARY).map(line)}${tops.length > SUMMARY ? html`<li>…</li>` : nothing}
       </ul>`
     : nothing;

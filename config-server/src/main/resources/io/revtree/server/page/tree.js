@@ -1,6 +1,7 @@
 // A place in the tree: a node, or what is left of one that was removed.
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound, newest} from './api.js';
+import {awaitedProposals} from './awaited.js';
 import * as places from './places.js';
 import * as edits from './edits.js';
 import {tagsOf} from './bases.js';
@@ -141,7 +142,7 @@ async function node(page, url, seen, isUpdate) {
         }
       </div>
     </div>
-    ${past(page, seen, !now)} ${protectionNote(seen)} ${status}
+    ${past(page, seen, !now)} ${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}
     ${
       isRenamed
         ? renameForm(page, seen)
@@ -206,7 +207,7 @@ async function missing(page, seen) {
     <div class="head">
       <h1 tabindex="-1"><bdi>${places.title(path)}</bdi></h1>
     </div>
-    ${await placeStatus(page, seen)}
+    ${awaitedProposals(page, seen)} ${await placeStatus(page, seen)}
     <div class="panel blank">
       ${
         before

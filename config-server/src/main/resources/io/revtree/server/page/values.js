@@ -91,6 +91,9 @@ export function shown(value, other) {
   >`;
 }
 
+/** @type {(count: number, noun: string) => string} */
+export const some = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+
 /** @param {Commit} commit */
 export const firstLine = (commit) => commit.message.split('\n')[0];
 

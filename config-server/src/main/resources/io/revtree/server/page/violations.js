@@ -89,5 +89,6 @@ export function checkedChanges(preview) {
     const rows = own.length && !name ? changedFields(change) : [];
     return list(own.filter((one) => (name ? topField(one) === name : !rows.includes(topField(one)))));
   };
-  return html`${list(others, linkAside)} ${untold(preview)} ${changes(ordered, change_count, {isLinked: false, noteOf})}`;
+  return html`${list(others, linkAside)} ${untold(preview)}
+  ${changes(ordered, change_count, {isLinked: false, noteOf, schema: preview.schema_changes})}`;
 }
