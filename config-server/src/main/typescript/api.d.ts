@@ -349,6 +349,8 @@ interface TargetStatus {
   applied_at?: string;
   due_since?: string;
   attempts: number;
+  /** The end of the last call that failed. */
+  last_attempt?: string;
   error?: string;
   next_try?: string;
 }

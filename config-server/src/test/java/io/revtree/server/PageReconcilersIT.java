@@ -241,4 +241,23 @@ class PageReconcilersIT {
                     .contains("push will remove 1 target and add 1 target", FIRST + " to /devices/olt-33");
         }
     }
+
+    @Test
+    void aRetryThatFailsAgainIsSeenAndItsErrorHasNoColourCodes() throws Exception {
+        try (Reconciler push = start();
+                Browser browser = Browser.open(network.server)) {
+            faults.put(FIRST, new PermanentFailure("\033[1;31mrefused\033(B\033[m [31m]"));
+            setVlan(FIRST, 4010);
+            logIn(browser, Role.WRITE, "/tree" + FIRST);
+            assertThat(browser.find(".delivery samp").getText()).isEqualTo("refused [31m]");
+            browser.find(".delivery .facts", "last tried");
+            String lastTry = ".delivery .facts time:nth-of-type(2)";
+            String first = browser.find(lastTry).getDomAttribute("datetime");
+
+            browser.find(".delivery button", "Retry").click();
+
+            browser.find(".toast", "Asked " + push.name() + " to call " + FIRST);
+            browser.find(lastTry + ":not([datetime='" + first + "'])");
+        }
+    }
 }

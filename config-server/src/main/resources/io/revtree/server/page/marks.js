@@ -2,6 +2,7 @@
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound, withQuery} from './api.js';
 import {follow, reconcilersOf, routeOf, showFeed, status} from './status.js';
+import {withoutColours} from './texts.js';
 import {exactTime} from './values.js';
 
 /** The length from which a URL takes no further child. Proxies refuse URLs from 8 KB on. */
@@ -109,7 +110,7 @@ export const childMarks = (feed, path) =>
       .map(
         (one) =>
           html`<span class="marks"
-            >${nameIfNeeded(one.reconciler)}${one.state ? mark(one.state, undefined, one.error) : tally(one)}</span
+            >${nameIfNeeded(one.reconciler)}${one.state ? mark(one.state, undefined, one.error && withoutColours(one.error)) : tally(one)}</span
           >`,
       ),
   );

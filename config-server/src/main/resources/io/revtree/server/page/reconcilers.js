@@ -7,6 +7,7 @@ import * as places from './places.js';
 import {covers, rightsAtEach} from './rights.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
+import {withoutColours} from './texts.js';
 
 /** How many targets of one reconciler the view shows at a time. */
 const TARGETS = 50;
@@ -182,7 +183,7 @@ function card(page, reconciler, pending, after) {
           </p>`
     }
     ${problem ? html`<p class="warning grave">${problem}</p>` : nothing}
-    ${paused ? html`<p class="warning">${paused}</p>` : nothing}
+    ${paused ? html`<p class="warning">${withoutColours(paused)}</p>` : nothing}
     <p class="summary counts">
       ${meter(reconciler.applied, reconciler.targets)}
       <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>

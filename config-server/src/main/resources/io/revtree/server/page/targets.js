@@ -6,6 +6,8 @@ import {mark, number, readMarks, secondsUntil, span, tally} from './marks.js';
 import * as places from './places.js';
 import {covers, rightsAt} from './rights.js';
 import {follow, poll, routeOf, showFeed, status} from './status.js';
+import {withoutColours} from './texts.js';
+import {toast} from './toast.js';
 import {time} from './values.js';
 
 const CHANGES_MAX = 20;
@@ -23,6 +25,8 @@ const READS_MAX = 20;
 export const operate = (page, name, verb, parameters = {}) =>
   page.action(async () => {
     await send('POST', withQuery(`${routeOf(name)}/${verb}`, parameters));
+    if (verb === 'retry')
+      toast(html`Asked <b><bdi>${name}</bdi></b> to call <bdi>${parameters.path ?? 'these targets'}</bdi> again`);
     await poll();
   });
 
@@ -64,11 +68,11 @@ function outlook(name, {state, next_try}) {
  * @param {TargetStatus} target
  */
 export function facts(name, target) {
-  const {state, removed, due_since, attempts} = target;
+  const {state, removed, due_since, attempts, last_attempt} = target;
   return html`<span class="facts"
     >${removed ? 'removed from the tree · ' : nothing}${
       due_since ? html`${state === 'DRIFTED' ? 'drifted' : 'due'} for ${span(due_since)} · ` : nothing
-    }${attempts ? `${number(attempts)} ${attempts === 1 ? 'attempt' : 'attempts'} · ` : nothing}${outlook(name, target)}</span
+    }${attempts ? `${number(attempts)} ${attempts === 1 ? 'attempt' : 'attempts'} · ` : nothing}${last_attempt ? html`last tried ${span(last_attempt)} ago · ` : nothing}${outlook(name, target)}</span
   >`;
 }
 
@@ -80,7 +84,9 @@ export const lastError = ({error, state}) =>
   error
     ? html`<div class="error">
         <small>${state === 'DRIFTED' ? 'Drift' : 'Last error'}</small>
-        <samp dir="auto" tabindex=${error.length > 150 || error.includes('\n') ? 0 : nothing}>${error}</samp>
+        <samp dir="auto" tabindex=${error.length > 150 || error.includes('\n') ? 0 : nothing}
+          >${withoutColours(error)}</samp
+        >
       </div>`
     : nothing;
 

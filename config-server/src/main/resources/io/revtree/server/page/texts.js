@@ -48,3 +48,10 @@ export function distinct(text, other) {
   if (lookAlike(text, other)) return escaped(JSON.stringify(text));
   return /^\s|\s$|^".*"$/.test(text) && !isBlock(text) ? JSON.stringify(text) : text;
 }
+
+/** The sequences by which a program controls a terminal. The last one of a text can be cut short. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they begin with the character ESC
+const TERMINAL_CODES = /\x1b(?:\[[0-?]*[ -/]*[@-~]?|\][^\x07\x1b\n]*\x07?|[ -/]*[0-~]?)/g;
+
+/** @param {string} output the words of a driver */
+export const withoutColours = (output) => output.replace(TERMINAL_CODES, '');
