@@ -160,12 +160,15 @@ interface Preview extends Changes, Violations {
   /** The commit that an undo takes back. */
   undone?: Commit;
   conflicts: Conflict[];
+  relies_on?: Deadline[];
   summary?: ChangeSummary;
 }
 
 /** The answer to a write. */
 interface Outcome extends Changes, Partial<Commit> {
   deadline?: Deadline;
+  /** The waiting commits by which alone some of the written values stand. */
+  relies_on?: Deadline[];
   /** The proposal that the write has opened. */
   proposal?: Proposal;
 }
@@ -381,6 +384,8 @@ interface Deadline {
   state: 'WAITING' | 'CONFIRMING' | 'TAKING_BACK' | 'CONFIRMED' | 'TAKEN_BACK';
   /** The seconds until the deadline. */
   left: number;
+  /** Whether the caller may confirm it and take it back. Only the list of unconfirmed commits has this. */
+  may_decide?: boolean;
   /** The reconciler that confirms the commit. */
   reconciler?: string;
   /** Why the commit was decided. */

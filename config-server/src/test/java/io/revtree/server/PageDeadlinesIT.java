@@ -78,4 +78,42 @@ class PageDeadlinesIT {
             assertThat(browser.find(".top nav").isDisplayed()).isFalse();
         }
     }
+
+    @Test
+    void aRollbackIsShownToEveryNewPageUntilItIsDismissed() {
+        try (ServedNetwork network = new ServedNetwork();
+                Browser browser = Browser.open(network.server)) {
+            for (String message : new String[] {"First", "Second"}) {
+                network.root
+                        .with(CommitOptions.standard().message(message).confirmWithin(Duration.ofHours(2)))
+                        .remove("/devices/olt-01");
+                network.root.confirmations().rollback("main");
+            }
+            browser.go("/tree/");
+            browser.find("button[aria-label='Dismiss: First']").click();
+            browser.reload();
+            assertThat(browser.find(".deadlines section", "Second").getText())
+                    .contains("Taken back")
+                    .doesNotContain("First");
+        }
+    }
+
+    @Test
+    void aValueThatStandsOnlyByAWaitingCommitIsSaidTo() {
+        try (ServedNetwork network = new ServedNetwork();
+                Browser browser = Browser.open(network.server)) {
+            browser.go("/tree/devices/olt-01?edit=1");
+            browser.fill("vlan", "12");
+            browser.fill("model", "G4");
+            Device unused = network.root
+                    .with(CommitOptions.standard().author("ben").message("Try").confirmWithin(Duration.ofHours(2)))
+                    .edit(
+                            "/devices/olt-01",
+                            Device.class,
+                            device -> device.toBuilder().setVlan(12).build());
+            browser.preview();
+            browser.find("dialog button.main").click();
+            browser.find(".toast", "only if “Try” is confirmed");
+        }
+    }
 }

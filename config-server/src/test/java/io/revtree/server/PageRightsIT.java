@@ -145,4 +145,19 @@ class PageRightsIT {
                     .isEqualTo("uplink");
         }
     }
+
+    @Test
+    void aWaitingCommitThatAlsoChangedHiddenNodesHasNoButtons() throws IOException {
+        network.enforce(Map.of("anna", List.of(Grant.writing(OWN + "/**"))));
+        network.root
+                .with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))
+                .transactVoid(tree -> {
+                    tree.remove(OWN + "/ports/1");
+                    tree.remove(OTHER);
+                });
+        try (Browser anna = network.logIn("anna", Role.WRITE, "/tree" + OWN)) {
+            anna.find(".deadline", "left to confirm");
+            assertThat(anna.all(".deadline button")).isEmpty();
+        }
+    }
 }

@@ -2,10 +2,11 @@
 // is counted by the browser's monotonic clock, so it runs on while the server cannot be reached.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, ifFound, send, withQuery} from './api.js';
+import {dismiss, isDismissed} from './dismissed.js';
 import {element} from './dom.js';
 import './keyed-list.js';
 import * as places from './places.js';
-import {mayWriteAll} from './rights.js';
+import {withoutColours} from './texts.js';
 
 /** The pause between polls: after the view has changed, while commits wait, and while none does. */
 const SOON_MILLIS = 1000;
@@ -18,7 +19,7 @@ const PATIENCE_MILLIS = 10_000;
 /** The time for which a confirmation is shown, once no commit waits. A commit that was taken back is shown until it is dismissed. */
 const CONFIRMED_MILLIS = 8000;
 
-/** The number of ended commits that are shown. */
+/** The number of confirmed commits that are shown, and of those that were taken back. */
 const ENDED_MAX = 5;
 
 const TICK_MILLIS = 250;
@@ -37,14 +38,7 @@ const TICK_MILLIS = 250;
  */
 const rows = new Map();
 
-/**
- * Whether the user may confirm and take back a commit, by its id, where rules decide.
- * @type {Map<string, boolean>}
- */
-const decidable = new Map();
-
-/** @type {Page | null} */
-let page = null;
+let isFollowing = false;
 let onEnd = () => {};
 let isUnreachable = false;
 let isPolling = false;
@@ -80,12 +74,16 @@ const ask = (method, route, rev) => send(method, withQuery(route, {rev}), {patie
 function learn(status, since) {
   const known = rows.get(status.commit);
   if (known && (hasEnded(known.status) || (known.since > since && !hasEnded(status)))) return;
-  rows.set(status.commit, {status, since, fault: known?.status.state === status.state ? known.fault : ''});
+  rows.set(status.commit, {
+    status: {may_decide: known?.status.may_decide, ...status},
+    since,
+    fault: known?.status.state === status.state ? known.fault : '',
+  });
   if (hasEnded(status)) {
     news = `${nameOf(status)}: ${outcome(status)}`;
-    const ended = [...rows.values()].filter((row) => hasEnded(row.status));
-    for (const row of ended.sort((a, b) => b.since - a.since).slice(ENDED_MAX)) rows.delete(row.status.commit);
-    onEnd();
+    const alike = [...rows.values()].filter((row) => row.status.state === status.state);
+    for (const row of alike.sort((a, b) => a.since - b.since).slice(0, -ENDED_MAX)) rows.delete(row.status.commit);
+    if (known) onEnd();
   } else if (!known) {
     news = `${nameOf(status)} waits for a confirmation.`;
   }
@@ -96,32 +94,20 @@ function learn(status, since) {
  * @param {Deadline} status
  */
 export function track(status) {
-  learn(status, performance.now());
-  decidable.set(status.commit, true);
+  learn({...status, may_decide: true}, performance.now());
   isUnfolded = true;
   draw();
   const section = element('section', deadlines);
   section?.scrollTo(0, section.scrollHeight); // its row is the last
 }
 
-/**
- * Learns whether the user may decide a commit, which takes the right to write all that it has changed.
- * @param {Deadline} status
- */
-async function learnRight({commit, branch}) {
-  if (!page?.caller.has_rules || decidable.has(commit)) return;
-  /** @type {Partial<Changes> | null} */
-  const made = await ifFound(ask('GET', `/v1/commits/${commit}`));
-  if (page) decidable.set(commit, await mayWriteAll(page, made?.changes ?? [], branch));
-}
-
 async function poll() {
   const began = performance.now();
   [isPolling, lastPoll] = [true, began];
   try {
-    /** @type {{items: Deadline[]}} */
-    const {items} = await ask('GET', '/v1/unconfirmed');
-    await Promise.all(items.map(learnRight));
+    /** @type {{items: Deadline[], taken_back?: Deadline[]}} */
+    const {items, taken_back = []} = await ask('GET', '/v1/unconfirmed');
+    for (const status of taken_back.toReversed()) if (!isDismissed(status.commit)) learn(status, began);
     for (const status of items) learn(status, began);
     for (const {status} of open().filter((row) => row.since < began)) {
       const ended = await ifFound(ask('GET', '/v1/deadline', status.commit));
@@ -156,12 +142,11 @@ function tick() {
 
 /**
  * Keeps the banner up to date, and polls soon, because the view or the tree has changed.
- * @param {Page} shown
  * @param {() => void} ended is called when a commit has ended, which can change the view
  */
-export function followDeadlines(shown, ended) {
-  if (!page) setInterval(tick, TICK_MILLIS);
-  [page, onEnd] = [shown, ended];
+export function followDeadlines(ended) {
+  if (!isFollowing) setInterval(tick, TICK_MILLIS);
+  [isFollowing, onEnd] = [true, ended];
   nextPoll = lastPoll + SOON_MILLIS;
   tick();
 }
@@ -197,7 +182,9 @@ function clock(seconds) {
 
 /** @param {Deadline} status */
 const outcome = ({state, reason = ''}) =>
-  state === 'CONFIRMED' ? reason.replace(/^./, (first) => first.toUpperCase()) : `Taken back: ${reason}`;
+  state === 'CONFIRMED'
+    ? reason.replace(/^./, (first) => first.toUpperCase())
+    : `Taken back: ${withoutColours(reason)}`;
 
 /** @param {Row} row */
 const secondsLeft = ({status, since}) => Math.max(0, Math.ceil(status.left - (performance.now() - since) / 1000));
@@ -218,7 +205,7 @@ function verdict(row) {
     case 'CONFIRMING':
       return ['', 'Confirmed; the merge commit is still to be made'];
     case 'TAKING_BACK':
-      return ['overdue', `Being taken back: ${status.reason}`];
+      return ['overdue', `Being taken back: ${withoutColours(status.reason ?? '')}`];
     default:
       return left > 0
         ? ['', html`<span role="timer">${clock(left)}</span> left to confirm`]
@@ -235,12 +222,12 @@ function actions(status) {
   if (hasEnded(status)) {
     return html`${state === 'TAKEN_BACK' && result ? html`<a href=${places.link(`/commit/${result}`)}>See what went back</a>` : nothing}
     ${button('Dismiss', '', () => {
+      dismiss(commit);
       rows.delete(commit);
       draw();
     })}`;
   }
-  const mayDecide = page?.caller.has_rules ? decidable.get(commit) : page?.caller.can_write;
-  if (!mayDecide || state === 'CONFIRMING') return nothing;
+  if (!status.may_decide || state === 'CONFIRMING') return nothing;
   return html`${state === 'WAITING' ? button('Confirm', 'main', () => decide(commit, '/v1/confirm')) : nothing}
   ${button('Take back', 'danger', () => decide(commit, '/v1/rollback'))}`;
 }

@@ -139,7 +139,7 @@ async function show({isUpdate = false, scroll} = {}) {
     const {has_rights} = page.caller;
     if (has_rights) {
       startPolling(update);
-      followDeadlines(page, update);
+      followDeadlines(update);
       if (!isUpdate || places.route(url).startsWith('/proposals')) countProposals(draw);
     }
     if (!shown) {

@@ -14,7 +14,7 @@ import {hrefOf, titleOf} from './proposals.js';
 import {passageChoice} from './protection.js';
 import {removalExtent} from './removal.js';
 import {covers} from './rights.js';
-import {announce, toast, toastFailure} from './toast.js';
+import {announce, reliance, toast, toastFailure} from './toast.js';
 import {firstLine, some, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
@@ -116,7 +116,7 @@ export async function preview(page, change) {
       const outcome = await commit(change, input(), shown);
       made = outcome;
       if (outcome.deadline) track(outcome.deadline); // at once: the commit may have cut the line to the server
-      if (outcome.id && !outcome.proposal) announce(/** @type {Commit} */ (outcome), page.branch);
+      if (outcome.id && !outcome.proposal) announce(/** @type {Commit & Outcome} */ (outcome), page.branch);
       isLeft = !dialog.open;
       dialog.close();
     } catch (caught) {
@@ -187,6 +187,7 @@ export async function preview(page, change) {
         <h1 id="preview-title">${change.title}</h1>
         <div class="plan">
           ${result && change.isRemoval ? removalExtent(result) : nothing}
+          ${result?.relies_on?.map((one) => html`<p class="effect">${reliance(one)}</p>`)}
           ${result?.undone ? takenBack(result.undone) : nothing}
           ${
             change.sides && conflicts.length

@@ -44,14 +44,19 @@ export function toastFailure(title, fault) {
   );
 }
 
+/** @param {Deadline} waiting */
+export const reliance = ({subject, commit}) =>
+  html`Some of the values stay only if “<bdi>${subject || places.revision(commit)}</bdi>” is confirmed.`;
+
 /**
  * Says that a commit has landed, with a link to it.
- * @param {Commit} commit
+ * @param {Commit & Outcome} commit
  * @param {string} branch
  */
 export const announce = (commit, branch) =>
   toast(
-    html`Committed to <b><bdi>${branch}</bdi></b>`,
+    html`Committed to <b><bdi>${branch}</bdi></b
+      >${commit.relies_on?.map((one) => html`<br />${reliance(one)}`)}`,
     html`<a href=${places.link(`/commit/${commit.id}`)}
       ><bdi>${firstLine(commit) || places.revision(commit.id)}</bdi></a
     >`,
