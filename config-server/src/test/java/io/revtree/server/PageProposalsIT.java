@@ -124,7 +124,7 @@ class PageProposalsIT {
             ben.find("button.main", "Land");
             setVlan(branch, "/devices/olt-02", 310);
             branch.remove("/devices/olt-03/ports/1");
-            ben.resize(1100, 660);
+            ben.resize(1100, 900);
             ben.reload();
             ben.find(".approvals .void", "Ben approved");
             ben.find(".top nav .count");
