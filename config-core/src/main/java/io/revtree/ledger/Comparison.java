@@ -1,5 +1,6 @@
 package io.revtree.ledger;
 
+import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
@@ -48,6 +49,9 @@ final class Comparison {
 
     /** The targets that were removed between the two calls of a move, unless they have moved on. */
     private final Map<String, String> lostArrivals = new TreeMap<>();
+
+    /** The targets whose nodes are back before their removals have succeeded. */
+    private final List<String> returned = new ArrayList<>();
 
     Comparison(Repository repository, Records records, CommitState head, Ledger.Merges merges) {
         this.repository = repository;
@@ -99,6 +103,7 @@ final class Comparison {
         } else {
             compareSome(List.copyOf(affected));
         }
+        returned.forEach(path -> records.countAsAdded(path, commit.sequence()));
         if (affected == null || !affected.isEmpty()) {
             followMoves();
         }
@@ -263,6 +268,9 @@ final class Comparison {
         Pending old = records.pending(path);
         if (old != null && !old.getMovedFrom().isEmpty() && digest.isEmpty()) {
             lostArrivals.put(path, Lineage.GONE);
+        }
+        if (old != null && old.getRemoved() && !digest.isEmpty()) {
+            returned.add(path);
         }
         if (isSame && (old == null || !(old.getUncertain() || Handovers.isInvolved(old)))) {
             records.putPending(path, null);

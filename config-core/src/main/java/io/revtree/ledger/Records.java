@@ -208,6 +208,15 @@ final class Records {
                         .build());
     }
 
+    /** Notes that a target has its node again, so that a removal which is pending by then may be of the same device. */
+    void countAsAdded(String path, long sequence) {
+        Result result = result(path);
+        if (result != null) {
+            replaceResult(result.toBuilder().setAdded(sequence));
+            header.setAdded(Math.max(header.getAdded(), sequence));
+        }
+    }
+
     /** Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. */
     void forgetSequences() {
         header.clearAdded();

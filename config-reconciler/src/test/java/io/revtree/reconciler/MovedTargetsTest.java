@@ -305,6 +305,25 @@ class MovedTargetsTest extends Campuses {
     }
 
     @Test
+    void aNodeThatReturnsBeforeItsRemovalIsAppliedAgainAfterThatOfItsReplacement() {
+        onRemoval(target -> {
+            throw new IOException("unreachable");
+        });
+        root.transactVoid(edits -> {
+            edits.remove(path("m"));
+            edits.put(path("a"), device("a", 1).toBuilder().setProfile("lab").build());
+        });
+        awaitState(root, "a", State.APPLIED);
+        root.revert("main");
+        awaitState(root, "m", State.APPLIED);
+        awaitState(root, "a", State.RETRYING);
+
+        onRemoval(target -> {});
+        root.reconcilers().retry("push", path("a"));
+        assertThat(settled()).containsExactly("a", "m", "-a", "m");
+    }
+
+    @Test
     void theRemovalOfAHalfConfiguredDeviceHasTheStateThatWasTried() {
         before = target -> {
             if (!target.isRemoved()) {

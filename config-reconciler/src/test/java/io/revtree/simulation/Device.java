@@ -114,13 +114,17 @@ final class Device {
         return calls.stream().filter(call -> call.began >= time).count();
     }
 
-    /** Returns whether the removal of another device has just ended, and this one was added after that one's last state. */
-    boolean hasOvertaken(Device other) {
+    /**
+     * Returns whether the removal of another device has just ended, and this one was added after that one's last state.
+     *
+     * @param added the last commit that added the node of this device, which may have had no removal before
+     */
+    boolean hasOvertaken(Device other, int added) {
         int lastState = -1;
         for (Call call : other.calls) {
             if (!call.configuration.equals(Network.BLANK)) {
                 lastState = call.commit;
-            } else if (other != this && call.ended != Long.MAX_VALUE && !isRecorded(call) && isAddedAfter(lastState)) {
+            } else if (other != this && call.ended != Long.MAX_VALUE && !isRecorded(call) && (added > lastState || isAddedAfter(lastState))) {
                 return true;
             }
         }

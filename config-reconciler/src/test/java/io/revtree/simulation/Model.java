@@ -101,11 +101,18 @@ final class Model {
                 device.allowRepeat(false);
             } else if (scheduler.now() < Math.max(doubtfulUntil, retries.getOrDefault(device.path(), 0L))
                     || device.hasUnrecordedLateCall()
-                    || devices.stream().anyMatch(device::hasOvertaken)) {
+                    || devices.stream().anyMatch(other -> device.hasOvertaken(other, lastAddition(device)))) {
                 device.allowRepeat(true);
             }
             checkStatus(device);
         }
+    }
+
+    private int lastAddition(Device device) {
+        return IntStream.range(1, commits.size())
+                .filter(commit -> wanted(device, commit - 1).equals(Network.BLANK) && !wanted(device, commit).equals(Network.BLANK))
+                .max()
+                .orElse(0);
     }
 
     /** Checks that a device has the newest state if the status calls it applied, or does not list it. */
