@@ -1064,7 +1064,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
-            settings = settings.withCheck((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
+            settings =
+                    settings.withCheck((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
             return this;
         }
 

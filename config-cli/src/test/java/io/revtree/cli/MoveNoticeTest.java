@@ -1,26 +1,33 @@
 package io.revtree.cli;
 
-import java.util.UUID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import java.util.List;
-import com.google.protobuf.Message;
 import java.nio.file.Path;
-import io.revtree.reconciler.Reconciler;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+
 /** {@code mv} names the reconcilers that will see a move. */
 class MoveNoticeTest {
     @Test
     void onlyTheReconcilersOfTheMovedNodesAreNamed(@TempDir Path folder) {
         String url = "memory:" + UUID.randomUUID();
         try (KvStore store = KvStores.open(url)) {
-            CommandLineRun revtree = new CommandLineRun(folder).with("REVTREE_STORE", url).initSmall();
+            CommandLineRun revtree =
+                    new CommandLineRun(folder).with("REVTREE_STORE", url).initSmall();
             try (ConfigRoot root = ConfigRoot.load(store)) {
-                Reconciler.builder(root, "push", "/devices/*", Message.class).start(target -> {}).close();
-                Reconciler.builder(root, "other", "/adapters/*", Message.class).start(target -> {}).close();
+                Reconciler.builder(root, "push", "/devices/*", Message.class)
+                        .start(target -> {})
+                        .close();
+                Reconciler.builder(root, "other", "/adapters/*", Message.class)
+                        .start(target -> {})
+                        .close();
             }
 
             for (String option : List.of("--dry-run", "--message=rename")) {

@@ -85,7 +85,10 @@ final class WayBack {
         // With a key, the list of what stays would tell a writer whether a guess equals the old secret.
         SecretMerge usual = repository.merger(schema, CommitKeys.NONE);
         this.merger = new SecretMerge(
-                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()), usual.secrets(), CommitKeys.NONE, List::of);
+                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()),
+                usual.secrets(),
+                CommitKeys.NONE,
+                List::of);
     }
 
     /**

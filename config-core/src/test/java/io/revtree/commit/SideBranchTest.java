@@ -208,7 +208,7 @@ class SideBranchTest {
 
     @Test
     void theChecksOfTheProgramDoNotApply() {
-        Settings refusing = Settings.standard().withCheck((commit, out) -> {
+        Settings refusing = Settings.standard().withCheck((commit, schemas, out) -> {
             throw new IllegalStateException("refused");
         });
 

@@ -1,10 +1,10 @@
 package io.revtree.server;
 
-import com.google.gson.JsonElement;
 import static io.revtree.server.ServedNetwork.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
@@ -152,9 +152,13 @@ class DeadlinesOverServerTest {
         JsonElement id = setVlan(12, "?confirm_within=10m").get("id");
 
         assertThat(first(setVlan(12, ""), "relies_on").get("commit")).isEqualTo(id);
-        assertThat(first(json(network.get("/v1/unconfirmed")), "items").get("may_decide").getAsBoolean()).isTrue();
+        assertThat(first(json(network.get("/v1/unconfirmed")), "items")
+                        .get("may_decide")
+                        .getAsBoolean())
+                .isTrue();
         post("/v1/rollback");
-        assertThat(first(json(network.get("/v1/unconfirmed")), "taken_back").get("commit")).isEqualTo(id);
+        assertThat(first(json(network.get("/v1/unconfirmed")), "taken_back").get("commit"))
+                .isEqualTo(id);
     }
 
     private static JsonObject first(JsonObject answer, String list) {

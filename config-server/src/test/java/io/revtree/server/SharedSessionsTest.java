@@ -1,7 +1,5 @@
 package io.revtree.server;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions for tokens, at servers that share a store. A server that has not seen the login is like one that has restarted. */
 @Timeout(120)
@@ -53,7 +53,7 @@ class SharedSessionsTest {
             @Override
             public boolean compareAndSetRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
                 StoreException fault = writeFault;
-if (fault != null) {
+                if (fault != null) {
                     throw fault;
                 }
                 return super.compareAndSetRef(name, expected, next);
@@ -159,13 +159,16 @@ if (fault != null) {
         String cookie = logIn();
         writeFault = new StoreException("the store is read-only");
 
-        assertThat(network.send(to(first, "/v1/login", cookie).DELETE()).statusCode()).isEqualTo(503);
+        assertThat(network.send(to(first, "/v1/login", cookie).DELETE()).statusCode())
+                .isEqualTo(503);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aServerThatCannotWriteKeepsItsSessionsToItself(boolean isFull) {
-        writeFault = isFull ? new StoreUnavailableException("the store is full") : new StoreException("the store is read-only");
+        writeFault = isFull
+                ? new StoreUnavailableException("the store is full")
+                : new StoreException("the store is read-only");
         String cookie = logIn();
         assertThat(statuses(cookie)).containsExactly(200, 401);
 

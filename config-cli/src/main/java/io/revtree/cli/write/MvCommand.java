@@ -1,13 +1,13 @@
 package io.revtree.cli.write;
 
-import io.revtree.service.request.Choices;
-import org.eclipse.jetty.server.Request;
-import io.revtree.cli.format.SummaryLines;
-import io.revtree.service.summary.TargetChanges;
 import io.revtree.cli.command.TreeConnection;
-import io.revtree.service.request.WriteOptions;
+import io.revtree.cli.format.SummaryLines;
+import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.summary.TargetChanges;
+import org.eclipse.jetty.server.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -45,7 +45,10 @@ public final class MvCommand extends WriteCommand {
         }
         WriteOptions dryRun =
                 new WriteOptions(null, true, null, Choices.NONE, Integer.MAX_VALUE, null).by(options.passage());
-        TargetChanges.of(tree.service(), tree.branch(), tree.head().write(write, dryRun).changes())
+        TargetChanges.of(
+                        tree.service(),
+                        tree.branch(),
+                        tree.head().write(write, dryRun).changes())
                 .forEach(each -> note(SummaryLines.targets(each)));
     }
 }

@@ -6,8 +6,6 @@ import io.revtree.server.transport.Refusal;
 import io.revtree.service.access.Identity;
 import io.revtree.session.SessionRefs;
 import io.revtree.store.StoreException;
-import io.revtree.store.StoreUnavailableException;
-import io.revtree.store.UnknownOutcomeException;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Comparator;
