@@ -1,6 +1,5 @@
 package io.revtree.ledger;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
@@ -14,6 +13,7 @@ import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

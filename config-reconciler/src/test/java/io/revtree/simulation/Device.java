@@ -124,7 +124,10 @@ final class Device {
         for (Call call : other.calls) {
             if (!call.configuration.equals(Network.BLANK)) {
                 lastState = call.commit;
-            } else if (other != this && call.ended != Long.MAX_VALUE && !isRecorded(call) && (added > lastState || isAddedAfter(lastState))) {
+            } else if (other != this
+                    && call.ended != Long.MAX_VALUE
+                    && !isRecorded(call)
+                    && (added > lastState || isAddedAfter(lastState))) {
                 return true;
             }
         }

@@ -110,7 +110,8 @@ final class Model {
 
     private int lastAddition(Device device) {
         return IntStream.range(1, commits.size())
-                .filter(commit -> wanted(device, commit - 1).equals(Network.BLANK) && !wanted(device, commit).equals(Network.BLANK))
+                .filter(commit -> wanted(device, commit - 1).equals(Network.BLANK)
+                        && !wanted(device, commit).equals(Network.BLANK))
                 .max()
                 .orElse(0);
     }

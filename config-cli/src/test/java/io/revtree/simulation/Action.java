@@ -1,0 +1,46 @@
+package io.revtree.simulation;
+
+/** The kinds of steps, with their weights. A new capability adds its commands here. */
+enum Action {
+    SET(16),
+    SET_PROFILE(3),
+    ADD(2),
+    REMOVE(1),
+    MOVE(4),
+    UNDO(4),
+    RESTORE(2),
+    REVERT(2),
+    MERGE(3),
+    CATCH_UP(3),
+    PROPOSE(3),
+    AMEND(1),
+    APPROVE(3),
+    LAND(4),
+    CONFIRM(2),
+    ROLL_BACK(3),
+    EXPORT(4),
+    EDIT_FILE(8),
+    COPY_CHECKOUT(1),
+    APPLY(10),
+    READ(2),
+    CHANGE_SCHEMA(3),
+    PAUSE(2),
+    DISCONNECT(1),
+    RESUME(2),
+    RESTORE_BACKUP(1),
+    PRUNE(3),
+    REKEY(3),
+    FOREIGN_EXPORT(2),
+    WAIT(1);
+
+    final int weight;
+
+    Action(int weight) {
+        this.weight = weight;
+    }
+
+    /** Returns whether later writes must end the same without this step. */
+    boolean isUpkeep() {
+        return this == PRUNE || this == REKEY || this == FOREIGN_EXPORT;
+    }
+}

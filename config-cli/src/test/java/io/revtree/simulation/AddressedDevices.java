@@ -1,0 +1,132 @@
+package io.revtree.simulation;
+
+import com.google.protobuf.Message;
+import io.revtree.SealedText;
+import io.revtree.reconciler.Driver;
+import io.revtree.reconciler.PermanentFailure;
+import io.revtree.reconciler.Target;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The simulated devices, and a driver that finds them by their addresses.  */
+final class AddressedDevices implements Driver<Message> {
+    /** The VLAN that every device refuses. */
+    static final String BAD_VLAN = "666";
+
+    private static final List<String> FIELDS = List.of("name", "vlan", "note", "pw", "pin");
+
+    private final Scheduler scheduler;
+    private final Map<String, Map<String, String>> configurations = new TreeMap<>();
+    private final Set<List<String>> received = new HashSet<>();
+    private final Set<String> unreachable = new HashSet<>();
+
+    /** The addresses that two nodes have had at once. No order of calls is right for them. */
+    private final Set<String> contested = new HashSet<>();
+
+    private boolean refusesBadVlan = true;
+
+    AddressedDevices(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public void apply(Target<Message> target) throws IOException {
+        Message node =
+                !target.isRemoved() ? target.wanted() : target.applied() != null ? target.applied() : target.tried();
+        if (node == null || (target.movedTo() != null && isSparedOnMoves(node))) {
+            return;
+        }
+        // The whole input is read before the device is called, as revtree reconcile does.
+        String profile = "/profs/" + Values.text(node, "prof");
+        Values input = Values.of(target.path(), node)
+                .with(Values.of(profile, target.view().get(profile)).cells());
+        String address = Values.text(node, "ip");
+        scheduler.rest(scheduler.random().nextLong(TimeUnit.MILLISECONDS.toNanos(5)));
+        if (unreachable.contains(address)) {
+            throw new IOException(address + " does not answer");
+        }
+        if (target.isRemoved()) {
+            configurations.remove(address);
+            return;
+        }
+        if (refusesBadVlan && Values.text(node, "vlan").equals(BAD_VLAN)) {
+            throw new PermanentFailure(address + " refuses " + node);
+        }
+        Map<String, String> configuration = configuration(input, target.path());
+        configurations.put(address, configuration);
+        configuration.forEach((field, value) -> received.add(List.of(address, field, value)));
+    }
+
+    /** Half of the devices are wiped at any removal, as by a driver that knows nothing of moves. */
+    private static boolean isSparedOnMoves(Message device) {
+        return Values.text(device, "prof").equals("core");
+    }
+
+    private static Map<String, String> configuration(Values tree, String path) {
+        Map<String, String> configuration = new TreeMap<>();
+        cellsOf(tree, path).forEach(cell -> configuration.put(cell.field(), tree.get(cell)));
+        return configuration;
+    }
+
+    /** Returns the cells whose values a device gets. */
+    static List<Cell> cellsOf(Values tree, String path) {
+        return Stream.concat(
+                        FIELDS.stream().map(field -> new Cell(path, field)),
+                        Stream.of(new Cell("/profs/" + tree.get(path, "prof"), "mtu")))
+                .toList();
+    }
+
+    void disconnect(String address) {
+        unreachable.add(address);
+    }
+
+    void connectAll() {
+        unreachable.clear();
+    }
+
+    void acceptAll() {
+        refusesBadVlan = false;
+    }
+
+    boolean hasReceived(String address, String field, String value) {
+        return received.contains(List.of(address, field, value));
+    }
+
+    /** Notes a state that the served branch has had. */
+    void noteAddresses(Values tree) {
+        Set<String> seen = new HashSet<>();
+        tree.devices().stream()
+                .map(path -> tree.get(path, "ip"))
+                .filter(address -> !seen.add(address))
+                .forEach(contested::add);
+    }
+
+    void checkSecrets() {
+        received.forEach(
+                value -> Promise.SECRETS_ARE_KEPT.check(!SealedText.isSealed(value.get(2)), "a device got", value));
+    }
+
+    void checkApplied(Values tree, String path) {
+        String address = tree.get(path, "ip");
+        Map<String, String> actual = configurations.getOrDefault(address, Map.of());
+        Map<String, String> wanted = configuration(tree, path);
+        Promise.APPLIED_IS_TRUE.check(
+                contested.contains(address) || actual.equals(wanted), path, "is", wanted, "but its device has", actual);
+    }
+
+    void checkEqual(Values tree) {
+        Set<String> left = new TreeSet<>(configurations.keySet());
+        for (String path : tree.devices()) {
+            checkApplied(tree, path);
+            left.remove(tree.get(path, "ip"));
+        }
+        Promise.APPLIED_IS_TRUE.check(left.isEmpty(), "these removed devices were not wiped:", left);
+    }
+}

@@ -1,0 +1,132 @@
+package io.revtree.simulation;
+
+import static io.revtree.simulation.Installation.MAIN;
+import static io.revtree.simulation.Installation.PUSH;
+
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.Schema;
+import io.revtree.store.KvStore;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The commands of the admin, and the outages. None of them may change a value. */
+final class AdminCommands {
+    private final Installation product;
+    private final AddressedDevices devices;
+    private final ServedHistory history;
+    private final CheckedCalls calls;
+    private final Set<String> withOwnSchema = new HashSet<>();
+    private boolean hasPrunedSchemaChange;
+
+    AdminCommands(Installation product, AddressedDevices devices, ServedHistory history, CheckedCalls calls) {
+        this.product = product;
+        this.devices = devices;
+        this.history = history;
+        this.calls = calls;
+    }
+
+    boolean hasChangedSchemaOf(String branch) {
+        return withOwnSchema.contains(branch);
+    }
+
+    /** Returns whether only the private key may be left to tell a resealing from an edit. */
+    boolean mayHavePrunedResealing() {
+        return hasPrunedSchemaChange;
+    }
+
+    void changeSchema(Step step) {
+        String branch = step.chance("branch", 35) ? step.team().branch() : MAIN;
+        Schema old = product.root().at(branch).schema();
+        boolean isSecret = old.secretFields().contains("Dev.pin");
+        Map<String, Function<Schema, Schema.Builder>> changes = Map.of(
+                isSecret ? "--no-secret Dev.pin" : "--secret Dev.pin",
+                schema -> schema.toBuilder().secret("Dev.pin", !isSecret),
+                old.hasRules() ? "--no-rules" : "--rules",
+                schema -> schema.toBuilder().rules(!old.hasRules()),
+                "--refers-to Dev.prof=/profs",
+                schema -> schema.toBuilder().refersTo("Dev.prof", "/profs"),
+                "--schema with-a-new-field.proto",
+                schema -> withNewField(schema, 100 + step.number()));
+        var change = step.choose(changes.entrySet(), each -> each.getKey().replace("no-", ""));
+        log(step, "revtree schema " + change.getKey() + CheckedCalls.flags(branch, null));
+        Values before = product.plain(branch);
+        product.changeSchema(branch, change.getValue());
+        withOwnSchema.add(branch);
+        Intent.exactly(Map.of()).check(before, product.plain(branch));
+    }
+
+    private static Schema.Builder withNewField(Schema schema, int number) {
+        FileDescriptorSet.Builder files = schema.files().toBuilder();
+        files.getFileBuilderList().stream()
+                .flatMap(file -> file.getMessageTypeBuilderList().stream())
+                .filter(type -> type.getName().equals("Dev"))
+                .forEach(type -> type.addFieldBuilder()
+                        .setName("extra" + number)
+                        .setNumber(number)
+                        .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL)
+                        .setType(FieldDescriptorProto.Type.TYPE_STRING));
+        return Schema.builder(files.build(), "Net");
+    }
+
+    /** Follows the advice of a reconciler that finds sealed texts in a field without the mark. */
+    void setUnmarkedSecretsAgain() {
+        Values plain = product.plain(MAIN);
+        Set<String> marked = product.root().at(MAIN).schema().secretFields();
+        product.stored(MAIN).changesTo(plain).forEach((cell, value) -> {
+            if (!marked.contains("Dev." + cell.field())) {
+                product.as(User.ADMIN)
+                        .head(MAIN)
+                        .write(TreeCommands.assignment(cell, value), CheckedCalls.options(false));
+            }
+        });
+    }
+
+    void rekey(Step step) {
+        log(step, "revtree rekey");
+        product.rekey();
+        withOwnSchema.add(MAIN);
+    }
+
+    void prune(Step step) {
+        int kept = step.choose("kept", List.of(1, 3));
+        log(step, "revtree prune --grace 0s --last " + kept + "; revtree gc");
+        product.prune(kept);
+        hasPrunedSchemaChange = !withOwnSchema.isEmpty();
+    }
+
+    void pause(Step step) {
+        log(step, "revtree pause push");
+        product.as(User.ADMIN).reconcilers().pause(PUSH, "admin");
+    }
+
+    void disconnect(Step step) {
+        Values tree = product.plain(MAIN);
+        log(step, "# the device of " + step.device(tree) + " stops answering");
+        devices.disconnect(tree.get(step.device(tree), "ip"));
+    }
+
+    void resume(Step step) {
+        log(step, "revtree resume push  # and all devices answer");
+        devices.connectAll();
+        product.as(User.ADMIN).reconcilers().resume(PUSH);
+    }
+
+    /** Restores a backup that lacks the last edit, which the devices may have. */
+    void restoreBackup(Step step, Runnable letDevicesWork) {
+        Cell lost = new Cell(step.device(product.plain(MAIN)), "note");
+        log(step, "revtree backup bk; revtree set " + lost + "=lost; revtree copy --from rocksdb:bk --to NEW");
+        KvStore backup = product.backup();
+        product.as(User.ADMIN).head(MAIN).write(TreeCommands.assignment(lost, "lost"), CheckedCalls.options(false));
+        letDevicesWork.run();
+        product.restore(backup);
+        history.waiting().forEach(change -> change.isWaiting = false); // a copy has no deadlines
+    }
+
+    private void log(Step step, String command) {
+        calls.log(step, User.ADMIN, command);
+    }
+}

@@ -1,0 +1,40 @@
+package io.revtree.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.Rounds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@link ProductSimulation}, with the properties {@code revtree.sim.*} of the other simulations. */
+class ProductSimulationTest {
+    private static final @Nullable Long ONLY = Long.getLong("revtree.sim.seed");
+    private static final int SEEDS = ONLY != null ? 1 : Integer.getInteger("revtree.sim.seeds", Rounds.of(240));
+    private static final long FROM =
+            ONLY != null ? ONLY : Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS) // for any number of seeds; the scheduler ends a run that hangs
+    void allPromisesHoldWhereFeaturesMeet(@TempDir Path folder) throws InterruptedException, IOException {
+        ProductSimulation simulation = new ProductSimulation(folder);
+        for (long seed = FROM; seed < FROM + SEEDS; seed++) {
+            List<Step> script = ProductSimulation.script(seed);
+            ProductSimulation.Failure failure = simulation.run(script);
+            if (failure != null) {
+                ProductSimulation.Failure shortest = simulation.shrink(script, failure);
+                throw new AssertionError("-Drevtree.sim.seed=" + seed + " fails:\n" + shortest, shortest.cause());
+            }
+        }
+        if (SEEDS >= 60) {
+            assertThat(simulation.succeeded())
+                    .as("steps that are not always refused")
+                    .contains(Action.values());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.revtree.simulation;
+
+import static io.revtree.simulation.Installation.MAIN;
+
+import io.revtree.ChangeId;
+import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.WriteOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The commands that propose, review and land changes. */
+final class ProposalCommands {
+    private final Installation product;
+    private final CheckedCalls calls;
+    private final TreeCommands tree;
+
+    /** The open proposals by the number of the step that made them. */
+    private final Map<Integer, Proposal> open = new TreeMap<>();
+
+    /** The changes that the approvers of each proposal have seen. */
+    private final Map<Long, List<Outcome>> approved = new HashMap<>();
+
+    ProposalCommands(Installation product, CheckedCalls calls, TreeCommands tree) {
+        this.product = product;
+        this.calls = calls;
+        this.tree = tree;
+    }
+
+    void propose(Step step) {
+        User user = step.user();
+        String flags = CheckedCalls.flags(MAIN, step.deadline());
+        Proposal proposal;
+        if (step.chance("of a branch", 40)) {
+            calls.log(step, user, "revtree propose " + step.team().branch() + flags);
+            proposal = calls.ask(
+                    user, service -> service.proposals().propose(step.team().branch(), MAIN, "work", step.deadline()));
+        } else {
+            Cell cell = step.chance("protected", 50) ? new Cell(User.PROTECTED, "mtu") : step.cell(product.plain(MAIN));
+            String value = step.value(cell.field());
+            calls.log(step, user, "revtree set " + cell + "=" + value + " --propose" + flags);
+            WriteOptions options =
+                    CheckedCalls.options(false).by(Passage.PROPOSAL).confirming(step.deadline());
+            proposal = calls.ask(
+                            user, service -> service.head(MAIN).write(TreeCommands.assignment(cell, value), options))
+                    .proposal();
+        }
+        if (proposal != null) {
+            open.put(step.number(), proposal);
+        }
+    }
+
+    void amend(Step step) {
+        Proposal proposal = choose(step);
+        boolean isListed = calls.ask(step.user(), service -> service.proposals().list(false)).stream()
+                .anyMatch(each -> each.id() == proposal.id());
+        tree.set(step, proposal.branch());
+        Promise.TEAMS_ARE_APART.check(
+                isListed || proposal.branch().equals(step.user().branch()),
+                step.user(),
+                "changed the hidden proposal",
+                proposal.id());
+    }
+
+    void approve(Step step) {
+        long id = choose(step).id();
+        User user = step.choose("approver", List.of(User.values()));
+        calls.log(step, user, "revtree approve " + id);
+        Outcome shown = review(user, id);
+        ChangeId change = shown.changeId();
+        if (change == null) {
+            throw new Step.Inapplicable();
+        }
+        calls.ask(user, service -> service.proposals().approve(id, change, CheckedCalls.CHANGES_MAX));
+        approved.computeIfAbsent(id, none -> new ArrayList<>()).add(shown);
+    }
+
+    void land(Step step) {
+        Proposal proposal = choose(step);
+        long id = proposal.id();
+        calls.log(step, step.user(), "revtree land " + id);
+        Outcome now = review(step.user(), id);
+        Optional<Outcome> seen = approved.getOrDefault(id, List.of()).stream()
+                .filter(each -> Objects.equals(each.changeId(), now.changeId()))
+                .findFirst();
+        Values before = product.plain(MAIN).within(User.PROTECTED);
+        calls.commit(
+                step,
+                MAIN,
+                tree.merging(proposal.branch(), MAIN),
+                seen.orElse(now),
+                service -> service.proposals().land(id, null, CheckedCalls.CHANGES_MAX));
+        Promise.LANDS_AS_SHOWN.check(
+                seen.isPresent() || before.equals(product.plain(MAIN).within(User.PROTECTED)),
+                "nobody approved this change of",
+                User.PROTECTED);
+        open.values().removeIf(each -> each.id() == id);
+    }
+
+    private Outcome review(User user, long id) {
+        return calls.ask(user, service -> service.proposals().review(id, CheckedCalls.CHANGES_MAX))
+                .change();
+    }
+
+    private Proposal choose(Step step) {
+        return step.choose(open.entrySet(), each -> "proposal " + each.getKey()).getValue();
+    }
+}

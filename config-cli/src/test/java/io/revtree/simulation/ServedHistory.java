@@ -1,0 +1,145 @@
+package io.revtree.simulation;
+
+import io.revtree.service.Outcome;
+import io.revtree.status.DeadlineStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The commits that users have made on the served branch, and the checks of their rollbacks and confirmations. */
+final class ServedHistory {
+    /** One write that has changed the branch. */
+    static final class Change {
+        final Step step;
+        final User author;
+        final String commit;
+        final Values before;
+        final Values after;
+        final Map<Cell, String> cells;
+        boolean isWaiting;
+        boolean isTakenBack;
+        private boolean hasArrived;
+
+        private Change(Step step, User author, Outcome outcome, Values before, Values after) {
+            this.step = step;
+            this.author = author;
+            this.commit = Objects.requireNonNull(outcome.commit()).id().toString();
+            this.before = before;
+            this.after = after;
+            this.cells = before.changesTo(after);
+            this.isWaiting = outcome.deadline() != null;
+        }
+
+        @Override
+        public String toString() {
+            return "$C" + step.number();
+        }
+    }
+
+    private final Installation product;
+    private final AddressedDevices devices;
+    private final List<Change> changes = new ArrayList<>();
+    private Values head;
+
+    ServedHistory(Installation product, AddressedDevices devices) {
+        this.product = product;
+        this.devices = devices;
+        this.head = product.plain(Installation.MAIN);
+    }
+
+    void add(Step step, User author, Outcome outcome, Values after) {
+        changes.add(new Change(step, author, outcome, head, after));
+        head = after;
+        devices.noteAddresses(after);
+    }
+
+    List<Change> latest() {
+        return changes.subList(Math.max(0, changes.size() - 6), changes.size());
+    }
+
+    List<Change> waiting() {
+        return changes.stream().filter(change -> change.isWaiting).toList();
+    }
+
+    boolean isTakenBack(Step step) {
+        return changes.stream().anyMatch(change -> change.step.equals(step) && change.isTakenBack);
+    }
+
+    /** Returns the newest change of a cell that was not taken back. */
+    Optional<Change> origin(Cell cell) {
+        return changes.stream()
+                .filter(change -> !change.isTakenBack && change.cells.containsKey(cell))
+                .reduce((older, newer) -> newer);
+    }
+
+    /** Checks all that has happened without a write of a user since the last call. */
+    void check() {
+        List<Change> takenBack = new ArrayList<>();
+        for (Change change : waiting()) {
+            DeadlineStatus status = product.root().confirmations().status(change.commit);
+            Promise.TAKEN_BACK_WHOLE.check(!status.isOverdue(), change, "is overdue:", status);
+            change.isWaiting = !status.hasEnded();
+            change.isTakenBack = status.state() == DeadlineStatus.State.TAKEN_BACK;
+            change.hasArrived |= ("applied by " + Installation.PUSH).equals(status.reason());
+            if (change.isTakenBack) {
+                takenBack.add(change);
+            }
+        }
+        Values before = head;
+        head = product.plain(Installation.MAIN);
+        devices.noteAddresses(head);
+        new Intent(Map.of(), (cell, value) -> !takenBack.isEmpty() && wasTakenBack(cell)).check(before, head);
+        takenBack.forEach(this::checkGone);
+        for (Change change : waiting()) {
+            // A pipeline confirms its commit on this answer.
+            change.hasArrived |= product.as(change.author)
+                    .reconcilers()
+                    .arrivals(Installation.PUSH, List.of(change.commit))
+                    .get(0)
+                    .isComplete();
+        }
+        changes.stream().filter(change -> change.hasArrived).forEach(this::checkReceived);
+    }
+
+    private boolean wasTakenBack(Cell cell) {
+        return changes.stream().anyMatch(change -> change.isTakenBack && change.cells.containsKey(cell));
+    }
+
+    /** Checks that a value which was written once is gone, wherever its node has moved, unless a later write asked for it too. */
+    private void checkGone(Change takenBack) {
+        takenBack.cells.forEach((cell, value) -> {
+            boolean isWrittenAgain = changes.stream()
+                    .anyMatch(other -> other != takenBack
+                            && other.step.action() != Action.MOVE
+                            && other.cells.containsValue(value));
+            boolean isUnique =
+                    takenBack.step.action() == Action.SET && !cell.field().equals("vlan") && !isWrittenAgain;
+            Promise.TAKEN_BACK_WHOLE.check(
+                    !isUnique || !head.cells().containsValue(value), takenBack, "was taken back, but left", value);
+        });
+    }
+
+    private void checkReceived(Change change) {
+        for (String path : change.after.devices()) {
+            String address = change.after.get(path, "ip");
+            boolean isSameNode = origin(new Cell(path, "ip"))
+                    .filter(added -> added.step.number() > change.step.number())
+                    .isEmpty();
+            for (Cell cell : AddressedDevices.cellsOf(change.after, path)) {
+                Promise.CONFIRMED_IS_TRUE.check(
+                        !isSameNode
+                                || !head.devices().contains(path)
+                                || origin(cell).orElse(null) != change
+                                || devices.hasReceived(address, cell.field(), change.after.get(cell)),
+                        change,
+                        "counts as applied, but",
+                        address,
+                        "never got",
+                        cell,
+                        change.after.get(cell));
+            }
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.revtree.simulation;
+
+import static io.revtree.simulation.Installation.MAIN;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.Commit;
+import io.revtree.FieldPath;
+import io.revtree.LogQuery;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.Write;
+import io.revtree.status.TargetQuery;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The commands that edit and read the tree, each with the change that its user expects. */
+final class TreeCommands {
+    private final Installation product;
+    private final ServedHistory history;
+    private final CheckedCalls calls;
+
+    TreeCommands(Installation product, ServedHistory history, CheckedCalls calls) {
+        this.product = product;
+        this.history = history;
+        this.calls = calls;
+    }
+
+    static Write assignment(Cell cell, String value) {
+        return Write.Edits.of(new Edit.Update(cell.path(), new Patch.Assigned(List.of(cell.field() + "=" + value))));
+    }
+
+    /** Returns the values of a new device. */
+    static Values device(String path, UnaryOperator<String> valueOfField) {
+        Values device = Values.NONE.with(new Cell(path, "name"), path.substring(path.lastIndexOf('/') + 1));
+        for (String field : List.of("ip", "vlan", "prof", "pw", "pin")) {
+            device = device.with(new Cell(path, field), valueOfField.apply(field));
+        }
+        return device;
+    }
+
+    static Write addition(TreeHead head, String path, Values device) {
+        return Write.Edits.of(new Edit.Put(path, device.message(path, deviceType(head)), true));
+    }
+
+    static Descriptor deviceType(TreeHead head) {
+        return head.schema().typesOf("/sites/*/devs/*").get(0);
+    }
+
+    void set(Step step, String branch) {
+        set(step, branch, step.cell(product.plain(branch)));
+    }
+
+    void setProfile(Step step) {
+        set(step, step.branch(), new Cell("/profs/edge", "mtu"));
+    }
+
+    private void set(Step step, String branch, Cell cell) {
+        String value = step.value(cell.field());
+        calls.write(
+                step,
+                branch,
+                "set " + cell + "=" + value,
+                Intent.exactly(Map.of(cell, value)),
+                assignment(cell, value));
+    }
+
+    void add(Step step) {
+        String path = step.newDevice();
+        Values device = device(path, step::value);
+        calls.write(
+                step,
+                step.branch(),
+                "add " + path + " vlan=" + step.value("vlan") + " ...",
+                Intent.exactly(device.cells()),
+                (head, options) -> head.write(addition(head, path, device), options));
+    }
+
+    void remove(Step step) {
+        Values tree = product.plain(step.branch());
+        String path = step.device(tree);
+        calls.write(
+                step,
+                step.branch(),
+                "rm " + path,
+                Intent.exactly(tree.changesTo(tree.without(path))),
+                Write.Edits.of(new Edit.Remove(path)));
+    }
+
+    void move(Step step) {
+        Values tree = product.plain(step.branch());
+        String from = step.device(tree);
+        String to = step.newDevice();
+        Values moved = device(to, field -> tree.get(from, field)).with(new Cell(to, "note"), tree.get(from, "note"));
+        Intent intent = Intent.exactly(tree.changesTo(tree.without(from).with(moved.cells())));
+        calls.write(step, step.branch(), "mv " + from + " " + to, intent, Write.Edits.of(new Edit.Move(from, to)));
+    }
+
+    void undo(Step step) {
+        Cell cell = step.cell(product.plain(MAIN));
+        if (step.chance("one field", 40)) {
+            Intent intent = new Intent(Map.of(), (changed, value) -> changed.equals(cell));
+            calls.write(step, MAIN, "undo " + cell, intent, new Write.Undo(cell.path(), FieldPath.parse(cell.field())));
+        } else {
+            String place = step.chance("site", 40) ? step.team().site() : cell.path();
+            calls.write(
+                    step,
+                    MAIN,
+                    "undo " + place,
+                    new Intent(Map.of(), (changed, value) -> changed.isWithin(place)),
+                    new Write.Undo(place));
+        }
+    }
+
+    void restore(Step step) {
+        ServedHistory.Change old = step.choose("commit", history.latest());
+        String place = step.chance("site", 40) ? step.team().site() : step.device(old.after);
+        Intent intent = Intent.exactly(product.plain(MAIN).within(place).changesTo(old.after.within(place)));
+        calls.write(step, MAIN, "restore " + place + " " + old, intent, new Write.Restore(place, old.commit, null));
+    }
+
+    void revert(Step step) {
+        ServedHistory.Change old = step.choose("commit", history.latest());
+        calls.write(
+                step,
+                MAIN,
+                "revert " + old,
+                Intent.exactly(old.after.changesTo(old.before)),
+                new Write.Revert(old.commit));
+    }
+
+    void merge(Step step, String from, String into) {
+        calls.write(step, into, "merge " + from, merging(from, into), new Write.Merge(from));
+    }
+
+    /** Returns the changes that a branch has made since it left another one. */
+    Intent merging(String from, String into) {
+        Values base = product.plain(product.root().mergeBase(from, into).id().toString());
+        return Intent.exactly(base.changesTo(product.plain(from)));
+    }
+
+    void decide(Step step, boolean confirms) {
+        ServedHistory.Change change = step.choose("commit", history.waiting());
+        User user = step.chance("author", 70) ? change.author : step.user();
+        calls.log(step, user, (confirms ? "revtree confirm " : "revtree rollback ") + change);
+        calls.ask(
+                user,
+                service -> confirms
+                        ? service.confirmations().confirm(change.commit)
+                        : service.confirmations().rollback(change.commit));
+        Promise.TEAMS_ARE_APART.check(
+                user == User.ADMIN
+                        || change.cells.keySet().stream()
+                                .noneMatch(
+                                        cell -> cell.isWithin(user.otherTeam().site())),
+                user,
+                "decided on",
+                change);
+    }
+
+    void read(Step step) {
+        User user = step.choose("reader", User.TEAMS);
+        calls.log(step, user, "revtree export; revtree log -p; revtree status; revtree unconfirmed; revtree proposals");
+        calls.ask(user, service -> service.at(step.branch()).get("/", Integer.MAX_VALUE));
+        calls.ask(user, service -> {
+            try (Stream<Commit> log = service.at(step.branch()).log(LogQuery.ALL)) {
+                return log.limit(10)
+                        .map(commit -> commit.message() + service.changes(commit, CheckedCalls.CHANGES_MAX))
+                        .toList();
+            }
+        });
+        calls.ask(user, service -> service.reconcilers().targets(Installation.PUSH, TargetQuery.ALL));
+        calls.ask(user, service -> service.confirmations().unconfirmed());
+        calls.ask(
+                user,
+                service -> service.proposals().list(true).stream()
+                        .map(each -> service.proposals().review(each.id(), CheckedCalls.CHANGES_MAX))
+                        .toList());
+    }
+}

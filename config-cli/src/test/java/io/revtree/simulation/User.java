@@ -1,0 +1,69 @@
+package io.revtree.simulation;
+
+import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.access.Grant;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Protection;
+import java.util.List;
+import java.util.Locale;
+
+/** The users of the simulated tree. Each team owns one site, and both share the profiles. Only team A may reveal its secrets. */
+enum User {
+    A,
+    B,
+    ADMIN;
+
+    static final List<User> TEAMS = List.of(A, B);
+
+    /** The profile that only approved proposals change. */
+    static final String PROTECTED = "/profs/core";
+
+    static final AccessPolicy POLICY = new AccessPolicy() {
+        @Override
+        public List<Grant> grants(Identity caller) {
+            User team = valueOf(caller.name().toUpperCase(Locale.ROOT));
+            String site = team.site() + "/**";
+            return List.of(new Grant(
+                    List.of(),
+                    List.of(site, "/profs/**"),
+                    team == A ? List.of(site) : List.of(),
+                    List.of(site, "/profs/**"),
+                    List.of("main", team + "/*")));
+        }
+
+        @Override
+        public List<Protection> protections() {
+            return List.of(new Protection("main", List.of(PROTECTED), 1));
+        }
+    };
+
+    static boolean hasPassword(String text) {
+        return TEAMS.stream().anyMatch(team -> text.contains(team.marker() + "pw"));
+    }
+
+    Identity identity() {
+        return new Identity(toString(), this == ADMIN ? Identity.Ceiling.ADMIN : Identity.Ceiling.WRITE);
+    }
+
+    User otherTeam() {
+        return this == A ? B : A;
+    }
+
+    String site() {
+        return "/sites/" + this;
+    }
+
+    String branch() {
+        return this + "/work";
+    }
+
+    /** Returns the beginning of the names and values that only this team may see. */
+    String marker() {
+        return "team-" + this + "-";
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,98 @@
+package io.revtree.simulation;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** A state of the simulated tree, or of a part of it, as a flat map. An unset field reads as the empty text. Immutable. */
+record Values(SortedMap<Cell, String> cells) {
+    static final Values NONE = new Values(new TreeMap<>());
+
+    /** Returns the values of a node and of the nodes below it. */
+    static Values of(String path, @Nullable Message node) {
+        SortedMap<Cell, String> cells = new TreeMap<>();
+        if (node != null) {
+            collect(path.equals("/") ? "" : path, node, cells);
+        }
+        return new Values(cells);
+    }
+
+    private static void collect(String path, Message node, Map<Cell, String> cells) {
+        node.getAllFields().forEach((field, value) -> {
+            if (value instanceof List<?> children) {
+                for (Object each : children) {
+                    Message child = (Message) each;
+                    collect(path + "/" + field.getName() + "/" + text(child, "name"), child, cells);
+                }
+            } else {
+                cells.put(new Cell(path, field.getName()), (String) value);
+            }
+        });
+    }
+
+    static String text(Message node, String field) {
+        return (String) node.getField(node.getDescriptorForType().findFieldByName(field));
+    }
+
+    String get(Cell cell) {
+        return cells.getOrDefault(cell, "");
+    }
+
+    String get(String path, String field) {
+        return get(new Cell(path, field));
+    }
+
+    /** Returns the paths of the devices. */
+    List<String> devices() {
+        return cells.keySet().stream()
+                .filter(cell -> cell.field().equals("ip"))
+                .map(Cell::path)
+                .toList();
+    }
+
+    Values within(String place) {
+        return mapped((cell, value) -> cell.isWithin(place) ? value : "");
+    }
+
+    Values without(String place) {
+        return mapped((cell, value) -> cell.isWithin(place) ? "" : value);
+    }
+
+    Values with(Cell cell, String value) {
+        return with(Map.of(cell, value));
+    }
+
+    Values with(Map<Cell, String> changes) {
+        SortedMap<Cell, String> next = new TreeMap<>(cells);
+        next.putAll(changes);
+        next.values().removeIf(String::isEmpty);
+        return new Values(next);
+    }
+
+    Values mapped(BiFunction<Cell, String, String> function) {
+        Map<Cell, String> next = new TreeMap<>(cells);
+        next.replaceAll(function);
+        return NONE.with(next);
+    }
+
+    /** Returns the cells in which another state differs, with its values. */
+    Map<Cell, String> changesTo(Values other) {
+        Map<Cell, String> changes = new TreeMap<>(other.cells);
+        cells.keySet().forEach(cell -> changes.putIfAbsent(cell, ""));
+        changes.entrySet().removeIf(change -> get(change.getKey()).equals(change.getValue()));
+        return changes;
+    }
+
+    /** Returns the message of a node without children. */
+    Message message(String path, Descriptor type) {
+        Message.Builder node = DynamicMessage.newBuilder(type);
+        within(path).cells.forEach((cell, value) -> node.setField(type.findFieldByName(cell.field()), value));
+        return node.build();
+    }
+}
