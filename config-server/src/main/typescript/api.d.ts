@@ -160,7 +160,6 @@ interface Preview extends Changes, Violations {
   /** The commit that an undo takes back. */
   undone?: Commit;
   conflicts: Conflict[];
-  relies_on?: Deadline[];
   summary?: ChangeSummary;
 }
 

@@ -107,6 +107,11 @@ final class CheckedCalls {
         Predicate<Cell> isVisible =
                 cell -> user == User.ADMIN || !cell.isWithin(user.otherTeam().site());
         checkShown(shown, old, made, isVisible);
+        if (branch.equals(Installation.MAIN)) {
+            intent.required().keySet().stream()
+                    .filter(cell -> isVisible.test(cell) && before.get(cell).equals(after.get(cell)))
+                    .forEach(cell -> history.checkNamed(cell, outcome));
+        }
         if (branch.equals(Installation.MAIN) && outcome.commit() != null) {
             Set<Cell> changed = before.changesTo(after).keySet();
             Promise.TEAMS_ARE_APART.check(changed.stream().allMatch(isVisible), user, "changed", changed);

@@ -1,34 +1,34 @@
 package io.revtree.simulation;
 
-import java.net.URI;
-import io.revtree.cli.proto.Protoc;
-import io.revtree.store.BlobId;
-import java.time.Clock;
-import io.revtree.ConfigRoot;
-import java.time.Duration;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import java.util.function.Function;
-import java.util.HashMap;
-import io.revtree.json.JsonCodec;
-import io.revtree.Keyring;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
-import java.util.List;
-import java.util.Map;
 import com.google.protobuf.Message;
-import java.nio.file.Path;
-import io.revtree.reconciler.Reconciler;
+import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
 import io.revtree.Retention;
-import io.revtree.service.root.RootService;
 import io.revtree.Schema;
 import io.revtree.SealedText;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import io.revtree.service.TreeService;
-import io.revtree.service.access.Audit;
-import io.revtree.service.access.Access;
+import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.json.JsonCodec;
 import io.revtree.reconciler.Driver;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.service.TreeService;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.Audit;
+import io.revtree.service.root.RootService;
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The product as the simulation runs it: a store, a service with rights and a key, and the reconciler {@link #PUSH}. */
 final class Installation implements AutoCloseable {
@@ -51,15 +51,27 @@ final class Installation implements AutoCloseable {
         this.clock = clock;
         this.driver = driver;
         keyring = Keyring.generate(keyFile);
-        Schema schema = Schema.builder(FILES, "Net").rules().unique("Dev.ip").secret("Dev.pw").sealWith(keyring.publicKey()).build();
+        Schema schema = Schema.builder(FILES, "Net")
+                .rules()
+                .unique("Dev.ip")
+                .secret("Dev.pw")
+                .sealWith(keyring.publicKey())
+                .build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
-        ConfigRoot.builder(store, schema).clock(clock).compress(false).create(new JsonCodec(schema.root()).read(empty, schema.root())).close();
+        ConfigRoot.builder(store, schema)
+                .clock(clock)
+                .compress(false)
+                .create(new JsonCodec(schema.root()).read(empty, schema.root()))
+                .close();
         start();
     }
 
     private static FileDescriptorSet compile() {
-        return new SchemaFiles(new Protoc(Map.of())).read(List.of(Path.of(URI.create(String.valueOf(Installation.class.getResource("net.proto"))))), List.of());
+        return new SchemaFiles(new Protoc(Map.of()))
+                .read(
+                        List.of(Path.of(URI.create(String.valueOf(Installation.class.getResource("net.proto"))))),
+                        List.of());
     }
 
     private void start() {
@@ -88,15 +100,23 @@ final class Installation implements AutoCloseable {
 
     /** Returns the values of a revision with plain secrets. */
     Values plain(String revision) {
-        return stored(revision).mapped((cell, value) -> !SealedText.isSealed(value)
-                ? value
-                : plainBySealed.computeIfAbsent(value, sealed -> Values.text(root.at(revision).reveal(cell.path(), Message.class), cell.field())));
+        return stored(revision)
+                .mapped((cell, value) -> !SealedText.isSealed(value)
+                        ? value
+                        : plainBySealed.computeIfAbsent(
+                                value,
+                                absent -> Values.text(
+                                        root.at(revision).reveal(cell.path(), Message.class), cell.field())));
     }
 
     /** Changes the schema of a branch from another process, as the command line does. */
     void changeSchema(String branch, Function<Schema, Schema.Builder> change) {
         Schema next = change.apply(root.at(branch).schema()).build();
-        try (ConfigRoot other = ConfigRoot.builder(store, next).clock(clock).branch(branch).keyring(keyring).load()) {
+        try (ConfigRoot other = ConfigRoot.builder(store, next)
+                .clock(clock)
+                .branch(branch)
+                .keyring(keyring)
+                .load()) {
             other.upgradeSchema("change the schema");
         }
     }
@@ -128,8 +148,11 @@ final class Installation implements AutoCloseable {
 
     void checkSecrets() {
         try (Stream<BlobId> ids = store.scanBlobs()) {
-            store.readBlobs(ids.toList()).forEach((id, bytes) -> Promise.SECRETS_ARE_KEPT.check(
-                    !User.hasPassword(new String(bytes, StandardCharsets.ISO_8859_1)), "a plain password is in the object", id));
+            store.readBlobs(ids.toList())
+                    .forEach((id, bytes) -> Promise.SECRETS_ARE_KEPT.check(
+                            !User.hasPassword(new String(bytes, StandardCharsets.ISO_8859_1)),
+                            "a plain password is in the object",
+                            id));
         }
     }
 

@@ -68,10 +68,25 @@ final class ServedHistory {
     }
 
     /** Returns the newest change of a cell that was not taken back. */
-    Optional<Change> origin(Cell cell) {
+    private Optional<Change> origin(Cell cell) {
         return changes.stream()
                 .filter(change -> !change.isTakenBack && change.cells.containsKey(cell))
                 .reduce((older, newer) -> newer);
+    }
+
+    /** Checks that a write which found a value in place names the waiting edit that has set it. */
+    void checkNamed(Cell cell, Outcome outcome) {
+        origin(cell)
+                .filter(change -> change.isWaiting
+                        && change.step.action() == Action.SET
+                        && cell.field().equals("vlan"))
+                .ifPresent(change -> Promise.TAKEN_BACK_WHOLE.check(
+                        outcome.reliesOn().stream()
+                                .anyMatch(waiting -> waiting.commit().toString().equals(change.commit)),
+                        cell,
+                        "stands only by",
+                        change,
+                        "and the writer is not told"));
     }
 
     /** Checks all that has happened without a write of a user since the last call. */

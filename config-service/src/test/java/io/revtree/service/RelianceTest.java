@@ -10,6 +10,8 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
@@ -93,5 +95,21 @@ class RelianceTest {
                 .head(null)
                 .apply(folder, ApplyOptions.STANDARD, options, files -> {})
                 .outcome();
+    }
+
+    @Test
+    void aProposalAndItsLandingNameTheCommitToo() {
+        WriteOptions proposing = new WriteOptions("raise", false, null, Choices.NONE, 0, null).by(Passage.PROPOSAL);
+        for (List<String> values : List.of(List.of("vlan=7"), List.of("vlan=7", "firmware_version=2"))) {
+            assertRelies(network.service
+                    .head(null)
+                    .write(Write.Edits.of(new Edit.Update(OLT, new Patch.Assigned(values))), proposing));
+        }
+
+        lab.setField(OLT, "vlan", 7);
+        lab.setField(OLT, "firmware_version", "3");
+        Proposals proposals = network.service.proposals();
+        assertRelies(
+                proposals.land(proposals.propose("lab", null, "raise", null).id(), null, 0));
     }
 }

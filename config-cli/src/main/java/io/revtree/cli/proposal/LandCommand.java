@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
+import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Outcome;
@@ -72,6 +73,7 @@ public final class LandCommand extends ProposalCommand {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
             out.flush();
+            outcome.reliesOn().forEach(waiting -> note(DeadlineLines.reliance(waiting, this::nextCommand)));
         } else {
             note("nothing changed"
                     + (proposal == null || proposal.state() == Proposal.State.OPEN

@@ -13,7 +13,7 @@ import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.confirm.DeadlineOptions;
-import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.terminal.CommandFault;
@@ -212,12 +212,7 @@ public abstract class CommitCommand extends ServiceCommand {
         } else {
             note("nothing changed");
         }
-        // Scripts read the beginning of this line.
-        outcome.reliesOn()
-                .forEach(waiting -> note("relies on commit " + waiting.commit()
-                        + ", which has set some of these values and can still be taken back; "
-                        + nextCommand("unconfirmed --wait " + CommitLines.shortId(waiting.commit()))
-                        + " waits for its end"));
+        outcome.reliesOn().forEach(waiting -> note(DeadlineLines.reliance(waiting, this::nextCommand)));
     }
 
     private void printPreview(Outcome preview, TreeConnection tree, Output out) {

@@ -14,7 +14,7 @@ import {hrefOf, titleOf} from './proposals.js';
 import {passageChoice} from './protection.js';
 import {removalExtent} from './removal.js';
 import {covers} from './rights.js';
-import {announce, reliance, toast, toastFailure} from './toast.js';
+import {announce, toast, toastFailure} from './toast.js';
 import {firstLine, some, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
@@ -187,7 +187,6 @@ export async function preview(page, change) {
         <h1 id="preview-title">${change.title}</h1>
         <div class="plan">
           ${result && change.isRemoval ? removalExtent(result) : nothing}
-          ${result?.relies_on?.map((one) => html`<p class="effect">${reliance(one)}</p>`)}
           ${result?.undone ? takenBack(result.undone) : nothing}
           ${
             change.sides && conflicts.length

@@ -45,7 +45,7 @@ export function toastFailure(title, fault) {
 }
 
 /** @param {Deadline} waiting */
-export const reliance = ({subject, commit}) =>
+const reliance = ({subject, commit}) =>
   html`Some of the values stay only if “<bdi>${subject || places.revision(commit)}</bdi>” is confirmed.`;
 
 /**

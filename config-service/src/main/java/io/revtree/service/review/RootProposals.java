@@ -48,8 +48,8 @@ public final class RootProposals implements Proposals {
     /** The last step of every write, which submits a commit and describes it to the caller. */
     @FunctionalInterface
     public interface Submitter {
-        /** Submits a commit to a branch. */
-        Outcome submit(String branch, PreparedCommit commit, WriteOptions options);
+        /** Submits the merge of a commit to a branch. */
+        Outcome submit(String branch, CommitId merged, PreparedCommit merge, WriteOptions options);
     }
 
     private final ConfigRoot root;
@@ -215,7 +215,7 @@ public final class RootProposals implements Proposals {
                 });
         WriteOptions how = new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
                 .confirming(ProposalView.deadline(entry));
-        Outcome outcome = trial.results().of(() -> submitter.submit(entry.getInto(), merge, how));
+        Outcome outcome = trial.results().of(() -> submitter.submit(entry.getInto(), head, merge, how));
         Commit commit = Objects.requireNonNull(outcome.commit(), "the expected change is not empty");
         audit(
                 "landing",

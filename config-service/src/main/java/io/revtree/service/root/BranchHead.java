@@ -3,6 +3,7 @@ package io.revtree.service.root;
 import com.google.protobuf.ByteString;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
@@ -134,7 +135,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
             report.set(applied.report());
             return applied.outcome();
         });
-        return new FolderOutcome(outcome, Objects.requireNonNull(report.get()));
+        FolderReport found = Objects.requireNonNull(report.get());
+        return new FolderOutcome(reliance(branch).ofFolder(outcome, folder.patterns(), found), found);
     }
 
     private static boolean isProposing(WriteOptions options) {
@@ -176,7 +178,8 @@ final class BranchHead extends SnapshotState implements TreeHead {
         }
         CommitOptions rights = guard(options);
         if (isProposing(options)) {
-            return propose(options, (head, own) -> head.write(write, own));
+            Outcome proposed = propose(options, (head, own) -> head.write(write, own));
+            return reliance(target(rights, options)).of(proposed, write, this::editRun);
         }
         NamedPlaces named = new NamedPlaces(filter, snapshot, this::schemaOf);
         named.check(write);
@@ -294,7 +297,12 @@ final class BranchHead extends SnapshotState implements TreeHead {
         }
     }
 
-    Outcome end(PreparedCommit commit, WriteOptions options) {
+    /** Submits the merge of a proposal. */
+    Outcome land(CommitId merged, PreparedCommit merge, WriteOptions options) {
+        return reliance(branch).of(end(merge, options), new Write.Merge(merged.toString()), this::editRun);
+    }
+
+    private Outcome end(PreparedCommit commit, WriteOptions options) {
         if (options.isDryRun()) {
             return Outcome.previewed(results.preview(commit.preview()), options.changesMax());
         }

@@ -172,8 +172,8 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
      * @param asked returns, for the id of a waiting commit, which of its values the write asks for
      */
     private Outcome of(Outcome outcome, Function<String, Predicate<Value>> asked) {
-        if (outcome.kind() == Outcome.Kind.PREVIEWED) {
-            return outcome;
+        if (outcome.kind() == Outcome.Kind.PREVIEWED || (outcome.proposal() != null && outcome.commit() == null)) {
+            return outcome; // no commit at hand has the values of the write
         }
         Commit made = outcome.commit();
         try {

@@ -299,7 +299,7 @@ public final class RootService implements TreeService {
                 root,
                 options,
                 permit,
-                (branch, commit, how) -> branchHead(branch).end(commit, how));
+                (branch, merged, merge, how) -> branchHead(branch).land(merged, merge, how));
     }
 
     @Override
