@@ -168,9 +168,13 @@ final class WayBack {
         Replay replay = Objects.requireNonNull(without);
         // A conflict here is with what an earlier way back has left: the edit of a hook, or a secret that was sealed
         // anew.
-        Tree next = with == null
+        Tree replayed = with == null
                 ? replay.at(now)
                 : replay.carried(with.at(now), replay.at(now), now, conflict -> MergeChoice.THEIRS);
+        // Old secrets take the texts that a resealing has given them since.
+        Tree next = repository
+                .merger(schema, CommitKeys.NONE, branch.head().commit())
+                .carried(now, replayed);
         try {
             return next.in(head.tree().context(), branch.head().tree());
         } catch (SchemaMismatchException e) {

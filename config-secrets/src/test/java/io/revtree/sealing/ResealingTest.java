@@ -12,12 +12,15 @@ import static io.revtree.sealing.Fleets.revealed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Commit;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
 import io.revtree.Retention;
+import io.revtree.RevisionId;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,5 +147,20 @@ class ResealingTest {
                 .asString()
                 .contains("private key");
         assertThat(fleets.keyHolder().restore(A, "old")).isEqualTo(root.head().commit());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackDoesNotUndoItInANodeThatStays(boolean isMarked) {
+        ConfigRoot root = create(isMarked);
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))
+                .add("/devices", device("c").setPassword(PLAIN).build());
+        reseal(root);
+        root.add("/devices/c/spares", login("x", PLAIN));
+        RevisionId before = root.head().revision();
+
+        root.confirmations().rollback(null);
+
+        assertThat(root.head().revision()).isEqualTo(before);
     }
 }
