@@ -164,7 +164,10 @@ final class Keeper {
     }
 
     private synchronized boolean goesOn() {
-        if (repository.isClosed() || (registrations == 0 && own.isEmpty())) {
+        if (repository.isClosed()) {
+            return false; // the thread stays known, so that closing waits for its warnings
+        }
+        if (registrations == 0 && own.isEmpty()) {
             thread = null;
         }
         return thread != null;

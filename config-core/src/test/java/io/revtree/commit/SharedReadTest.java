@@ -57,7 +57,7 @@ class SharedReadTest {
         }
     }
 
-    /** Store that holds back the reads of each {@link Caller}. */
+    /** Store that holds back the reads of heads by each {@link Caller}. */
     private static final class HoldingStore extends ForwardingStore {
 
         final BlockingQueue<HeldRead> held = new LinkedBlockingQueue<>();
@@ -69,7 +69,7 @@ class SharedReadTest {
         @Override
         public byte @Nullable [] readRef(String name) {
             byte[] value = super.readRef(name);
-            if (Thread.currentThread() instanceof Caller<?>) {
+            if (Thread.currentThread() instanceof Caller<?> && name.startsWith("heads/")) {
                 HeldRead read = new HeldRead(Thread.currentThread(), new CompletableFuture<>());
                 held.add(read);
                 read.end.join().run();

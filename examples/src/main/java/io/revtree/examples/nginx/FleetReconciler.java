@@ -18,10 +18,7 @@ final class FleetReconciler {
 
     static Reconciler start(ConfigRoot root, Path folder) {
         return Reconciler.builder(root, "nginx", "/servers/*", Server.class).start(target -> {
-            Nginx nginx = new Nginx(folder, target.path());
-            if (Renaming.handOver(target, nginx)) {
-                return;
-            }
+            Nginx nginx = Renaming.nginxOf(target, folder);
             if (target.isRemoved()) {
                 nginx.stop();
                 return;
