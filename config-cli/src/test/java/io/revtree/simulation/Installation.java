@@ -1,8 +1,10 @@
 package io.revtree.simulation;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.FieldPath;
 import io.revtree.Keyring;
 import io.revtree.Retention;
 import io.revtree.Schema;
@@ -107,6 +109,14 @@ final class Installation implements AutoCloseable {
                                 value,
                                 absent -> Values.text(
                                         root.at(revision).reveal(cell.path(), Message.class), cell.field())));
+    }
+
+    /** Returns the text that a team writes into a file for a secret. */
+    String seal(User team, Cell cell, String value) {
+        String text =
+                as(team).head(MAIN).seal(cell.path(), FieldPath.parse(cell.field()), ByteString.copyFromUtf8(value));
+        plainBySealed.put(text, value);
+        return text;
     }
 
     /** Changes the schema of a branch from another process, as the command line does. */

@@ -21,6 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** One run of a script on a new installation, in simulated time. The reconciler and the keeper of deadlines work between the steps. */
@@ -35,8 +36,14 @@ final class ProductRun {
         INAPPLICABLE
     }
 
-    /** The end of a step, and the plain values of the branches afterwards. */
-    record Result(Step step, Ending ending, Map<String, Values> branches) {}
+    /**
+     * The end of a step, and the plain values of the branches afterwards.
+     *
+     * @param arrived the steps whose commits the devices have let stay
+     * @param hasOnlyResealed whether the step has committed the same values in another sealing, after a prune had hidden their equality
+     */
+    record Result(
+            Step step, Ending ending, Map<String, Values> branches, Set<Integer> arrived, boolean hasOnlyResealed) {}
 
     private final Scheduler scheduler;
     private final List<String> transcript;
@@ -116,7 +123,14 @@ final class ProductRun {
                 .forEach(target -> devices.checkApplied(served, target.path()));
         Map<String, Values> branches = new TreeMap<>(Map.of(MAIN, served));
         User.TEAMS.forEach(team -> branches.put(team.branch(), product.plain(team.branch())));
-        return new Result(step, ending, branches);
+        boolean hasOnlyResealed = admin.mayHavePrunedResealing()
+                && history.steps(change -> change.cells.isEmpty()).contains(step.number());
+        return new Result(
+                step,
+                ending,
+                branches,
+                history.steps(change -> change.hasArrived && !change.isWaiting),
+                hasOnlyResealed);
     }
 
     private Ending attempt(Step step) {

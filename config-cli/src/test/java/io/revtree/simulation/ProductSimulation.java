@@ -91,6 +91,13 @@ final class ProductSimulation {
         List<ProductRun.Result> undisturbed = ProductRun.run(script, folder, new ArrayList<>());
         for (int i = 0; i < results.size(); i++) {
             ProductRun.Result other = undisturbed.get(i);
+            // Two harmless differences end the comparison. A rekey can cost a due target one more call, which a commit
+            // then waits for.
+            // And a commit that changes no value is one more step for an undo.
+            if (!results.get(i).arrived().containsAll(other.arrived())
+                    || (i > 0 && results.get(i - 1).hasOnlyResealed())) {
+                return;
+            }
             results.get(i).branches().forEach((branch, values) -> {
                 Map<Cell, String> differences =
                         values.changesTo(Objects.requireNonNull(other.branches().get(branch)));

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The commits that users have made on the served branch, and the checks of their rollbacks and confirmations. */
 final class ServedHistory {
@@ -20,7 +23,7 @@ final class ServedHistory {
         final Map<Cell, String> cells;
         boolean isWaiting;
         boolean isTakenBack;
-        private boolean hasArrived;
+        boolean hasArrived;
 
         private Change(Step step, User author, Outcome outcome, Values before, Values after) {
             this.step = step;
@@ -61,6 +64,14 @@ final class ServedHistory {
 
     List<Change> waiting() {
         return changes.stream().filter(change -> change.isWaiting).toList();
+    }
+
+    /** Returns the numbers of the steps whose commits have a property. */
+    Set<Integer> steps(Predicate<Change> property) {
+        return changes.stream()
+                .filter(property)
+                .map(change -> change.step.number())
+                .collect(Collectors.toSet());
     }
 
     boolean isTakenBack(Step step) {

@@ -2,10 +2,8 @@ package io.revtree.simulation;
 
 import static io.revtree.simulation.Installation.MAIN;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
-import io.revtree.FieldPath;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.service.TreeHead;
@@ -121,9 +119,8 @@ final class TeamFolder {
         }
         TreeHead head = product.as(team).head(MAIN);
         Map<Cell, String> written = old.plain.changesTo(plain);
-        written.replaceAll((cell, value) -> head.schema().secretFields().contains("Dev." + cell.field())
-                ? head.seal(cell.path(), FieldPath.parse(cell.field()), ByteString.copyFromUtf8(value))
-                : value);
+        written.replaceAll((cell, value) ->
+                head.schema().secretFields().contains("Dev." + cell.field()) ? product.seal(team, cell, value) : value);
         checkouts.put(directory(step), new Checkout(old.exported, old.files.with(written), plain, old.syncs));
     }
 
