@@ -81,7 +81,6 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .tags(this.tags)
                 .register(registry);
         // These exist from the start, or an alert would miss the first increase.
-        commitTimer(name(FaultKind.OUTCOME_UNKNOWN));
         this.setbacks = Counter.builder("revtree.store.setbacks")
                 .description("Signs that the store has lost acknowledged writes")
                 .tags(this.tags)
