@@ -101,7 +101,7 @@ record TwinState(
             return; // it ends with its proposal
         } else if (to == null || (from == null && (owner == null || proposals.containsKey(owner.getId())))) {
             assertThat(
-                            owner != null && owner.getOwnsBranch()
+                            (owner != null && owner.getOwnsBranch())
                                     ? hasPartIn(owner, twin, rules)
                                     : rules.mayCreateOrDelete(branch))
                     .as("the right to create or delete " + branch)
