@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -194,7 +195,9 @@ class OpenApiTest {
     /** Returns the routes of a server with metrics. */
     static Routes routes(io.revtree.ConfigRoot root) {
         Sessions sessions = new Sessions(
-                new SessionStore(root.sessionRefs(), InstantSource.system()), token -> null, (record, content) -> null);
+                new SessionStore(root.sessionRefs(), InstantSource.system()),
+                token -> fail("no token is looked up"),
+                (record, content) -> null);
         return new Routes(
                 new LoginResource(sessions, new AuditLog(false, event -> {})),
                 new WatchResource(new RootService(root, false), new io.revtree.server.watch.Watches()),

@@ -1,6 +1,7 @@
 package io.revtree.server.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.Empty;
 import io.revtree.ConfigRoot;
@@ -50,7 +51,7 @@ class SessionLimitTest {
 
     @Test
     void theSessionsOfOneIssuerPushOutOnlyEachOther() {
-        Sessions sessions = new Sessions(records, token -> null, (record, content) -> null);
+        Sessions sessions = new Sessions(records, token -> fail("no token is looked up"), (record, content) -> null);
         String own = sessions.begin(new Caller("anna", Role.READ, false), null);
         String ofCorp = sessions.begin(new Caller(user("corp", "anna"), () -> true), null);
 
