@@ -166,6 +166,7 @@
             <!-- Simulations have stores fail ten thousands of times, and each time somebody watches. -->
             <org.slf4j.simpleLogger.log.io.revtree.watch>error</org.slf4j.simpleLogger.log.io.revtree.watch>
             <org.slf4j.simpleLogger.log.io.revtree.deadline>error</org.slf4j.simpleLogger.log.io.revtree.deadline>
+            <org.slf4j.simpleLogger.log.io.revtree.deadline.Keeper>warn</org.slf4j.simpleLogger.log.io.revtree.deadline.Keeper>
             <org.slf4j.simpleLogger.log.io.revtree.lease>error</org.slf4j.simpleLogger.log.io.revtree.lease>
             <org.slf4j.simpleLogger.log.io.revtree.ledger>error</org.slf4j.simpleLogger.log.io.revtree.ledger>
             <org.slf4j.simpleLogger.log.io.revtree.index>error</org.slf4j.simpleLogger.log.io.revtree.index>
