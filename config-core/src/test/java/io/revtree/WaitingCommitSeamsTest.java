@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.Port;
 import io.revtree.status.DeadlineStatus;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +59,103 @@ class WaitingCommitSeamsTest extends WaitingCommits {
         String id = waiting(edit -> edit.remove("/adapters/1"));
 
         assertThatThrownBy(() -> root.move("/adapters/0", "/adapters/1")).hasMessageContaining(id);
+    }
+
+    private String waitingMove() {
+        return waiting(edit -> {
+            edit.move("/adapters/0", "/adapters/z");
+            Sample.set(edit, "1", "risky");
+        });
+    }
+
+    private List<String> keysOfTheMove() {
+        return other.refresh()
+                .keys("/adapters")
+                .filter(Set.of("0", "y", "z")::contains)
+                .toList();
+    }
+
+    @Test
+    void aMoveStaysIfItsNodeWasEditedSince() {
+        String id = waitingMove();
+        Sample.set(root, "z", "later");
+
+        Commit rollback = result(bob().rollback(id));
+
+        assertThat(keysOfTheMove()).containsExactly("z");
+        assertThat(Sample.version(other, "z")).isEqualTo("later");
+        assertThat(Sample.version(other, "1")).isEmpty();
+        assertThat(rollback.message()).containsOnlyOnce("/adapters/z");
+    }
+
+    @Test
+    void aMovedNodeThatWasRemovedSinceDoesNotReturn() {
+        String id = waitingMove();
+        root.remove("/adapters/z");
+
+        bob().rollback(id);
+
+        assertThat(keysOfTheMove()).isEmpty();
+    }
+
+    @Test
+    void aMovedNodeSurvivesIfItsOldKeyWasTakenSince() {
+        String id = waitingMove();
+        root.add("/adapters", Adapter.newBuilder().setId("0").setVersion("new").build());
+
+        bob().rollback(id);
+
+        assertThat(keysOfTheMove()).containsExactly("0", "z");
+        assertThat(version()).isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMoveAndAnEditOfItsNodeAreTakenBackInEitherOrder(boolean isMoveFirst) {
+        String move = waitingMove();
+        String edit = waiting(later -> Sample.set(later, "z", "later"));
+
+        bob().rollback(isMoveFirst ? move : edit);
+        assertThat(keysOfTheMove()).containsExactly("z");
+        bob().rollback(isMoveFirst ? edit : move);
+
+        assertThat(keysOfTheMove()).containsExactly("0");
+        assertThat(version()).isEmpty();
+    }
+
+    @Test
+    void aMoveThatStaysKeepsTheEarlierMovesOfItsNode() {
+        String first = waitingMove();
+        String second = waiting(edit -> {
+            edit.add(
+                    "/adapters",
+                    edit.get("/adapters/z", Adapter.class).toBuilder()
+                            .setId("y")
+                            .build());
+            edit.remove("/adapters/z");
+        });
+        Sample.set(root, "y", "later");
+
+        bob().rollback(second);
+        bob().rollback(first);
+
+        assertThat(keysOfTheMove()).containsExactly("y");
+    }
+
+    @Test
+    void aMoveThatWasTakenBackIsNotMadeAgain() {
+        String unrelated = waiting(edit -> Sample.set(edit, "2", "risky"));
+        bob().rollback(waitingMove());
+        String edit = waiting(both -> {
+            Sample.set(both, "0", "risky");
+            Sample.set(both, "2", "riskier");
+        });
+        bob().rollback(unrelated);
+
+        bob().rollback(edit);
+
+        assertThat(keysOfTheMove()).containsExactly("0");
+        assertThat(version()).isEmpty();
     }
 
     @ParameterizedTest

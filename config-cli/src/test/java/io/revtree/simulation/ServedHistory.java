@@ -35,6 +35,10 @@ final class ServedHistory {
             this.isWaiting = outcome.deadline() != null;
         }
 
+        private boolean isRemoval() {
+            return step.action() != Action.MOVE && !after.devices().containsAll(before.devices());
+        }
+
         @Override
         public String toString() {
             return "$C" + step.number();
@@ -115,7 +119,9 @@ final class ServedHistory {
         }
         Values before = head;
         head = product.plain(Installation.MAIN);
-        devices.noteAddresses(head);
+        if (takenBack.stream().anyMatch(Change::isRemoval)) {
+            devices.noteAddresses(head); // somebody may have used the address of a returning node meanwhile
+        }
         new Intent(Map.of(), (cell, value) -> !takenBack.isEmpty() && wasTakenBack(cell)).check(before, head);
         takenBack.forEach(this::checkGone);
         for (Change change : waiting()) {

@@ -4,6 +4,7 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
+import io.revtree.history.CommitObject;
 import io.revtree.secrets.SecretMerge;
 import io.revtree.tree.NodeChange;
 import io.revtree.tree.Tree;
@@ -29,6 +30,9 @@ final class Replay {
     /** The commits that count as not made, the newest first, without those that took them back. */
     private final List<Omission> omissions;
 
+    /** The moves of these commits that only the real tree has, the newest first. */
+    private final List<OmittedMoves> moves;
+
     /** The nodes in which the two trees differ, and the paths above them. A container without keys counts as one node. */
     private final Set<ConfigPath> places = new HashSet<>();
 
@@ -38,14 +42,17 @@ final class Replay {
     private final Set<ConfigPath> withLists = new HashSet<>();
 
     Replay(SecretMerge merger, Tree real, Tree imagined) {
-        this(merger, real, imagined, List.of());
+        this(merger, real, imagined, List.of(), List.of());
     }
 
-    private Replay(SecretMerge merger, Tree real, Tree imagined, List<Omission> omissions) {
+    private Replay(SecretMerge merger, Tree real, Tree imagined, List<Omission> omissions, List<OmittedMoves> moves) {
         this.merger = merger;
         this.omissions = omissions;
+        this.moves = moves;
         this.real = real;
         this.imagined = imagined;
+        // A node that has moved twice has passed a key at which the trees do not differ.
+        moves.stream().flatMap(OmittedMoves::ends).forEach(places::add);
         TreeDiff.between(real, imagined, (NodeChange change) -> {
             ConfigPath place = change.path();
             places.add(place);
@@ -83,17 +90,62 @@ final class Replay {
     }
 
     /** Returns this replay after a commit that counts as not made. */
-    Replay skipping(Tree before, Tree after, boolean takesBack) {
-        List<Omission> more = new ArrayList<>(omissions);
-        if (!takesBack) {
-            more.add(0, new Omission(before, after));
+    Replay skipping(Tree before, Tree after, CommitObject commit) {
+        if (commit.takesBack() > 0) {
+            return new Replay(merger, after, at(before), omissions, outlasting(commit.takesBack()));
         }
-        return new Replay(merger, after, at(before), more);
+        List<Omission> more = new ArrayList<>(omissions);
+        more.add(0, new Omission(before, after));
+        List<OmittedMoves> open = new ArrayList<>(moves);
+        open.add(0, new OmittedMoves(commit.sequence(), merger.settings().schema(), before, after));
+        return new Replay(merger, after, at(before), more, open);
+    }
+
+    /** Returns the moves that the real tree still has after the rollback of a commit. */
+    private List<OmittedMoves> outlasting(long sequence) {
+        List<OmittedMoves> left = new ArrayList<>();
+        for (OmittedMoves each : moves) {
+            if (each.sequence() != sequence && !each.isTakenBack()) {
+                left.add(each);
+            } else if (each.areBuiltOn(left)) {
+                left.add(each.takenBack());
+            }
+        }
+        return left;
     }
 
     /** Returns this replay after a commit that was made. In a conflict, ours is the side of that commit. */
     Replay following(Tree before, Tree after, Function<Conflict, MergeChoice> decide) {
-        return new Replay(merger, after, followed(before, at(before), after, decide), omissions);
+        Tree start = at(before);
+        List<OmittedMoves> open = new ArrayList<>(moves);
+        for (OmittedMoves needed : neededBy(before, after)) {
+            if (needed.paths().values().stream()
+                    .allMatch(path ->
+                            decide.apply(new Conflict(path.toString(), "", null, null, null)) == MergeChoice.OURS)) {
+                open.remove(needed);
+                start = carried(
+                        needed.before(),
+                        needed.alone(),
+                        start,
+                        conflict -> isRemovedByTheirs(conflict) ? MergeChoice.THEIRS : MergeChoice.OURS);
+            }
+        }
+        return new Replay(merger, after, followed(before, start, after, decide), omissions, open);
+    }
+
+    /** Returns the moves that a commit builds on, and those that these build on; the oldest first. */
+    private List<OmittedMoves> neededBy(Tree before, Tree after) {
+        List<OmittedMoves> needed = new ArrayList<>();
+        for (OmittedMoves each : moves) {
+            if (each.areBuiltOn(before, after) || each.areBuiltOn(needed)) {
+                needed.add(0, each);
+            }
+        }
+        return needed;
+    }
+
+    private static boolean isRemovedByTheirs(Conflict conflict) {
+        return conflict.field().isEmpty() && conflict.theirs() == null;
     }
 
     /**
@@ -104,7 +156,7 @@ final class Replay {
         List<ConfigPath> edited = new ArrayList<>();
         Tree next = carried(before, start, after, conflict -> {
             MergeChoice choice = decide.apply(conflict);
-            if (choice == MergeChoice.OURS && conflict.field().isEmpty() && conflict.theirs() == null) {
+            if (choice == MergeChoice.OURS && isRemovedByTheirs(conflict)) {
                 edited.add(ConfigPath.parse(conflict.path()));
             }
             return choice;

@@ -222,7 +222,6 @@ final class WayBack {
         Tree before = tree(parent);
         Tree after = tree(commit);
         MergeChoice winner = commit.isSchemaUpgrade() ? MergeChoice.THEIRS : MergeChoice.OURS;
-        boolean takesBack = commit.takesBack() > 0;
         if (isSkipped) {
             skipped.add(commit.sequence());
         }
@@ -230,13 +229,11 @@ final class WayBack {
             own = new Replay(merger, after, before);
         }
         if (with != null) {
-            with = isSkipped
-                    ? with.skipping(before, after, takesBack)
-                    : with.following(before, after, conflict -> winner);
+            with = isSkipped ? with.skipping(before, after, commit) : with.following(before, after, conflict -> winner);
         }
         Replay replay = Objects.requireNonNull(without);
         without = isSkipped || isTarget
-                ? replay.skipping(before, after, takesBack)
+                ? replay.skipping(before, after, commit)
                 : replay.following(
                         before, after, conflict -> winner == MergeChoice.OURS ? stay(conflict, commit) : winner);
     }

@@ -84,7 +84,7 @@ public final class Move {
         Deque<NodePlace> moved = new ArrayDeque<>(List.of(first));
         while (!moved.isEmpty()) {
             NodePlace place = moved.remove();
-            String value = References.valueFor(place.field(), Objects.requireNonNull(newKey(place)));
+            String value = place.field().key().reference(Objects.requireNonNull(newKey(place)));
             references.referrers(state, place).forEach(referrer -> {
                 Key key = newKey(referrer.place());
                 FieldPath field = referrer.value().path();

@@ -226,13 +226,6 @@ final class References {
         return key == null ? null : at.node().child(container, key);
     }
 
-    /** Returns the value that refers to a key: its text, or for a key of several fields its segment of a path. */
-    static String valueFor(ChildField container, Key key) {
-        return container.key().isComposite()
-                ? container.key().format(key)
-                : container.key().text(key);
-    }
-
     private ContainerPath path(String field) {
         return Objects.requireNonNull(paths.get(field));
     }

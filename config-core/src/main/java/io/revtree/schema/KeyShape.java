@@ -189,6 +189,11 @@ public final class KeyShape {
         return segment.toString();
     }
 
+    /** Returns the value that refers to a key: its text, or for a key of several fields its segment of a path. */
+    public String reference(Key key) {
+        return isComposite() ? format(key) : text(key);
+    }
+
     /** Returns the key as people read it: as in a path, without escapes. */
     public String text(Key key) {
         String segment = format(key);

@@ -104,7 +104,7 @@ final class Likeness {
             if (place.hasKey() && (pair.before() == null || pair.after() == null)) {
                 KeyShape shape = place.field().key();
                 Key key = Objects.requireNonNull(place.key());
-                keys.add(place.field().name() + "/" + (shape.isComposite() ? shape.format(key) : shape.text(key)));
+                keys.add(place.field().name() + "/" + shape.reference(key));
             }
         });
         return keys;

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Any;
+import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigObserver;
@@ -193,6 +194,35 @@ class ReferencesTest {
         assertThat(root.get("/sites/a/spares/0", Port.class))
                 .isEqualTo(referringEverywhere("desk/1").build());
         assertThat(root.head().referencesTo("/profiles/desk%2F1")).hasSize(6);
+        assertThat(violations(root.head())).isEmpty();
+    }
+
+    @Test
+    void aMoveThatOutlastsARollbackKeepsItsReferences() {
+        root.add("/sites/a/spares", referringEverywhere("office").build());
+        root.add("/quotas", Quota.newBuilder().setProfile("office").build());
+        root.setField("/", "fallback", "office");
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))).transactVoid(edits -> {
+            edits.move("/profiles/office", "/profiles/desk%2F1");
+            edits.move("/sites/a/vlans/10", "/sites/a/vlans/11");
+            edits.setField(PORT, "address", "10.0.0.2");
+        });
+        root.setField("/", "fallback", "guest");
+        root.setField("/profiles/desk%2F1", "parent", "guest");
+
+        root.confirmations().rollback(null);
+
+        assertThat(root.keys("/profiles")).containsExactly("desk%2F1", "guest");
+        assertThat(root.keys("/quotas")).containsExactly("desk%2F1");
+        assertThat(root.get("/sites/a/spares/0", Port.class))
+                .isEqualTo(referringEverywhere("desk/1").build());
+        assertThat(root.get(PORT, Port.class))
+                .isEqualTo(port("1")
+                        .setProfile("desk/1")
+                        .addVlans(11)
+                        .setAddress("10.0.0.1")
+                        .build());
+        assertThat(root.get("/", Estate.class).getFallback()).isEqualTo("guest");
         assertThat(violations(root.head())).isEmpty();
     }
 
