@@ -43,7 +43,12 @@ final class ProductRun {
      * @param hasOnlyResealed whether the step has committed the same values in another sealing, after a prune had hidden their equality
      */
     record Result(
-            Step step, Ending ending, Map<String, Values> branches, Set<Integer> arrived, boolean hasOnlyResealed) {}
+            Step step,
+            Ending ending,
+            Map<String, Values> branches,
+            Set<Integer> arrived,
+            List<Step> rollbacks,
+            boolean hasOnlyResealed) {}
 
     private final Scheduler scheduler;
     private final List<String> transcript;
@@ -130,6 +135,7 @@ final class ProductRun {
                 ending,
                 branches,
                 history.steps(change -> change.hasArrived && !change.isWaiting),
+                history.rollbacks(),
                 hasOnlyResealed);
     }
 

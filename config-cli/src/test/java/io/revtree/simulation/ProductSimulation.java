@@ -91,12 +91,8 @@ final class ProductSimulation {
         List<ProductRun.Result> undisturbed = ProductRun.run(script, folder, new ArrayList<>());
         for (int i = 0; i < results.size(); i++) {
             ProductRun.Result other = undisturbed.get(i);
-            // Two harmless differences end the comparison. A rekey can cost a due target one more call, which a commit
-            // then waits for.
-            // And a commit that changes no value is one more step for an undo.
-            if (!results.get(i).arrived().containsAll(other.arrived())
-                    || (i > 0 && results.get(i - 1).hasOnlyResealed())) {
-                return;
+            if (!results.get(i).arrived().containsAll(other.arrived())) {
+                return; // a rekey can cost a due target one more call, which a commit then waits for
             }
             results.get(i).branches().forEach((branch, values) -> {
                 Map<Cell, String> differences =
@@ -111,7 +107,15 @@ final class ProductSimulation {
                         branch,
                         differences);
             });
+            // An undo counts a commit that changes no value, and sees which of two equal deadlines came first.
+            if (results.get(i).hasOnlyResealed() || isReordered(results.get(i).rollbacks(), other.rollbacks())) {
+                return;
+            }
         }
+    }
+
+    private static boolean isReordered(List<Step> one, List<Step> other) {
+        return !one.equals(other) && Set.copyOf(one).equals(Set.copyOf(other));
     }
 
     /** Returns the failure of a script from which no further step can be left out. */

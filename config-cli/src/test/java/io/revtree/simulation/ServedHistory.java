@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -48,6 +49,7 @@ final class ServedHistory {
     private final Installation product;
     private final AddressedDevices devices;
     private final List<Change> changes = new ArrayList<>();
+    private final List<Step> rollbacks = new ArrayList<>();
     private Values head;
 
     ServedHistory(Installation product, AddressedDevices devices) {
@@ -78,6 +80,11 @@ final class ServedHistory {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the steps whose commits were taken back, in the order of their rollbacks. */
+    List<Step> rollbacks() {
+        return List.copyOf(rollbacks);
+    }
+
     boolean isTakenBack(Step step) {
         return changes.stream().anyMatch(change -> change.step.equals(step) && change.isTakenBack);
     }
@@ -106,7 +113,7 @@ final class ServedHistory {
 
     /** Checks all that has happened without a write of a user since the last call. */
     void check() {
-        List<Change> takenBack = new ArrayList<>();
+        Map<Long, Change> byRollback = new TreeMap<>();
         for (Change change : waiting()) {
             DeadlineStatus status = product.root().confirmations().status(change.commit);
             Promise.TAKEN_BACK_WHOLE.check(!status.isOverdue(), change, "is overdue:", status);
@@ -114,9 +121,16 @@ final class ServedHistory {
             change.isTakenBack = status.state() == DeadlineStatus.State.TAKEN_BACK;
             change.hasArrived |= ("applied by " + Installation.PUSH).equals(status.reason());
             if (change.isTakenBack) {
-                takenBack.add(change);
+                byRollback.put(
+                        product.root()
+                                .at(String.valueOf(status.result()))
+                                .commit()
+                                .sequence(),
+                        change);
             }
         }
+        List<Change> takenBack = List.copyOf(byRollback.values());
+        takenBack.forEach(change -> rollbacks.add(change.step));
         Values before = head;
         head = product.plain(Installation.MAIN);
         if (takenBack.stream().anyMatch(Change::isRemoval)) {
