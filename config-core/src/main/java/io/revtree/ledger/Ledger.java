@@ -160,7 +160,9 @@ public final class Ledger {
                     Pending.Builder due =
                             Pending.newBuilder().setUncertain(true).setSinceTime(now);
                     if (old != null) {
-                        due.setLeft(old.getLeft())
+                        // An addition keeps its commit, which tells the removals that it must follow.
+                        due.setSince(old.getHasResult() || old.getRemoved() ? 0 : old.getSince())
+                                .setLeft(old.getLeft())
                                 .setTried(old.getTried())
                                 .setVacates(old.getVacates())
                                 .setMovedTo(old.getMovedTo())

@@ -12,6 +12,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.status.Deadline;
 import io.revtree.status.TargetStatus.State;
+import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -285,6 +286,29 @@ class MovedTargetsTest extends Campuses {
         root.reconcilers().retryAll("push");
 
         assertThat(settled()).containsExactly("n", "a", "-m", "a");
+    }
+
+    @Test
+    void aCopyOfTheTreeAlsoRepeatsAnAdditionThatHasOvertakenARemoval() {
+        running.close();
+        root.remove(path("m"));
+        root.put(path("a"), device("a", 1));
+        root.reconcilers().retryAll("push"); // moves the cursor
+        KvStore other = newStore();
+        ConfigRoot.copy(store, other);
+        ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
+        onRemoval(target -> {
+            throw new IOException("unreachable");
+        });
+        copy.reconcilers().resume("push");
+        run(copy);
+        awaitState(copy, "a", State.APPLIED);
+
+        onRemoval(target -> {});
+        copy.reconcilers().retryAll("push");
+        arrived(copy);
+
+        assertThat(devices).containsEntry(1, "a");
     }
 
     @Test
