@@ -25,6 +25,7 @@ final class AddressedDevices implements Driver<Message> {
     private final Scheduler scheduler;
     private final Map<String, Map<String, String>> configurations = new TreeMap<>();
     private final Set<List<String>> received = new HashSet<>();
+    private final Set<String> readers = new HashSet<>();
     private final Set<String> unreachable = new HashSet<>();
 
     /** The addresses that two nodes have had at once. No order of calls is right for them. */
@@ -47,6 +48,11 @@ final class AddressedDevices implements Driver<Message> {
         String profile = "/profs/" + Values.text(node, "prof");
         Values input = Values.of(target.path(), node)
                 .with(Values.of(profile, target.view().get(profile)).cells());
+        if (target.isRemoved()) {
+            readers.remove(target.path());
+        } else {
+            readers.add(target.path());
+        }
         String address = Values.text(node, "ip");
         scheduler.rest(scheduler.random().nextLong(TimeUnit.MILLISECONDS.toNanos(5)));
         if (unreachable.contains(address)) {
@@ -93,6 +99,11 @@ final class AddressedDevices implements Driver<Message> {
 
     void acceptAll() {
         refusesBadVlan = false;
+    }
+
+    /** Returns the targets that have read their profiles. A change of a profile waits for no others. */
+    Set<String> readers() {
+        return Set.copyOf(readers);
     }
 
     boolean hasReceived(String address, String field, String value) {

@@ -74,15 +74,10 @@ final class AdminCommands {
 
     /** Follows the advice of a reconciler that finds sealed texts in a field without the mark. */
     void setUnmarkedSecretsAgain() {
-        Values plain = product.plain(MAIN);
-        Set<String> marked = product.root().at(MAIN).schema().secretFields();
-        product.stored(MAIN).changesTo(plain).forEach((cell, value) -> {
-            if (!marked.contains("Dev." + cell.field())) {
-                product.as(User.ADMIN)
+        product.unmarkedSecrets(MAIN)
+                .forEach((cell, value) -> product.as(User.ADMIN)
                         .head(MAIN)
-                        .write(TreeCommands.assignment(cell, value), CheckedCalls.options(false));
-            }
-        });
+                        .write(TreeCommands.assignment(cell, value), CheckedCalls.options(false)));
     }
 
     void rekey(Step step) {

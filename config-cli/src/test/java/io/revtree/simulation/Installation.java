@@ -29,6 +29,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -109,6 +111,14 @@ final class Installation implements AutoCloseable {
                                 value,
                                 absent -> Values.text(
                                         root.at(revision).reveal(cell.path(), Message.class), cell.field())));
+    }
+
+    /** Returns the plain values of the sealed texts in fields without the mark. */
+    Map<Cell, String> unmarkedSecrets(String branch) {
+        Set<String> marked = root.at(branch).schema().secretFields();
+        Map<Cell, String> sealed = new TreeMap<>(stored(branch).changesTo(plain(branch)));
+        sealed.keySet().removeIf(cell -> marked.contains("Dev." + cell.field()));
+        return sealed;
     }
 
     /** Returns the text that a team writes into a file for a secret. */

@@ -32,6 +32,8 @@ final class ProductRun {
     enum Ending {
         DONE,
         CONFLICT,
+        /** A conflict while a field without the mark has sealed texts, which then differ from their plain values. */
+        UNMARKED_CONFLICT,
         REFUSED,
         INAPPLICABLE
     }
@@ -40,7 +42,7 @@ final class ProductRun {
      * The end of a step, and the plain values of the branches afterwards.
      *
      * @param arrived the steps whose commits the devices have let stay
-     * @param hasOnlyResealed whether the step has committed the same values in another sealing, after a prune had hidden their equality
+     * @param hasOnlyResealed whether the step has committed the same values in another sealing, because no resealing in history links them
      */
     record Result(
             Step step,
@@ -128,7 +130,7 @@ final class ProductRun {
                 .forEach(target -> devices.checkApplied(served, target.path()));
         Map<String, Values> branches = new TreeMap<>(Map.of(MAIN, served));
         User.TEAMS.forEach(team -> branches.put(team.branch(), product.plain(team.branch())));
-        boolean hasOnlyResealed = admin.mayHavePrunedResealing()
+        boolean hasOnlyResealed = (admin.mayHavePrunedResealing() || step.action() == Action.APPLY)
                 && history.steps(change -> change.cells.isEmpty()).contains(step.number());
         return new Result(
                 step,
@@ -152,7 +154,10 @@ final class ProductRun {
             Promise.REFUSALS_ARE_SOUND.check(!isFailure && !(isOwnWork(step) && RequestException.isForbidden(e)), e);
             boolean mayMisjudgeSecrets =
                     step.user() == User.B && step.action() != Action.APPLY && admin.mayHavePrunedResealing();
-            return e instanceof MergeConflictException && !mayMisjudgeSecrets ? Ending.CONFLICT : Ending.REFUSED;
+            if (!(e instanceof MergeConflictException) || mayMisjudgeSecrets) {
+                return Ending.REFUSED;
+            }
+            return product.unmarkedSecrets(MAIN).isEmpty() ? Ending.CONFLICT : Ending.UNMARKED_CONFLICT;
         }
     }
 

@@ -94,6 +94,10 @@ final class ProductSimulation {
             if (!results.get(i).arrived().containsAll(other.arrived())) {
                 return; // a rekey can cost a due target one more call, which a commit then waits for
             }
+            if (EnumSet.of(other.ending(), results.get(i).ending())
+                    .equals(EnumSet.of(ProductRun.Ending.UNMARKED_CONFLICT, ProductRun.Ending.DONE))) {
+                return; // without the mark, each sealed text is a value of its own
+            }
             results.get(i).branches().forEach((branch, values) -> {
                 Map<Cell, String> differences =
                         values.changesTo(Objects.requireNonNull(other.branches().get(branch)));

@@ -22,17 +22,19 @@ final class ServedHistory {
         final Values before;
         final Values after;
         final Map<Cell, String> cells;
+        final Set<String> readers;
         boolean isWaiting;
         boolean isTakenBack;
         boolean hasArrived;
 
-        private Change(Step step, User author, Outcome outcome, Values before, Values after) {
+        private Change(Step step, User author, Outcome outcome, Values before, Values after, Set<String> readers) {
             this.step = step;
             this.author = author;
             this.commit = Objects.requireNonNull(outcome.commit()).id().toString();
             this.before = before;
             this.after = after;
             this.cells = before.changesTo(after);
+            this.readers = readers;
             this.isWaiting = outcome.deadline() != null;
         }
 
@@ -59,7 +61,7 @@ final class ServedHistory {
     }
 
     void add(Step step, User author, Outcome outcome, Values after) {
-        changes.add(new Change(step, author, outcome, head, after));
+        changes.add(new Change(step, author, outcome, head, after, devices.readers()));
         head = after;
         devices.noteAddresses(after);
     }
@@ -177,6 +179,7 @@ final class ServedHistory {
                 Promise.CONFIRMED_IS_TRUE.check(
                         !isSameNode
                                 || !head.devices().contains(path)
+                                || !(cell.isWithin(path) || change.readers.contains(path))
                                 || origin(cell).orElse(null) != change
                                 || devices.hasReceived(address, cell.field(), change.after.get(cell)),
                         change,

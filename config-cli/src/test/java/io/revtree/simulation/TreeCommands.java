@@ -92,6 +92,9 @@ final class TreeCommands {
     void move(Step step) {
         Values tree = product.plain(step.branch());
         String from = step.device(tree);
+        if (product.unmarkedSecrets(step.branch()).containsKey(new Cell(from, "pin"))) {
+            throw new Step.Inapplicable(); // the manual says to set it again first
+        }
         String to = step.newDevice();
         Values moved = device(to, field -> tree.get(from, field)).with(new Cell(to, "note"), tree.get(from, "note"));
         Intent intent = Intent.exactly(tree.changesTo(tree.without(from).with(moved.cells())));
