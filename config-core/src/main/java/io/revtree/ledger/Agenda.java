@@ -25,7 +25,7 @@ public final class Agenda {
     /**
      * A due target.
      *
-     * @param since the sequence of the first commit that it needs a call for
+     * @param since the sequence of the first commit that it needs a call for; for an addition, of the one that added its node
      * @param hasFailed whether its last call failed
      * @param nextTry the end of its backoff; null for none, as after a change or a retry
      * @param openLease the number of the lease under which a call is open; 0 for none
@@ -100,7 +100,7 @@ public final class Agenda {
         }
         return new Entry(
                 kind(row),
-                row.getSince(),
+                kind(row) == Kind.ADDITION ? Records.added(row) : row.getSince(),
                 !row.getError().isEmpty(),
                 row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
                 row.getOpen().getLease(),

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +127,19 @@ final class Comparison {
                             .setSince(continues ? cursor.getSequence() + 1 : 0)
                             .setSinceTime(repository.now()));
             compareSome(handovers.record(destinations, path -> contentAt(cursor.getCommit(), path)));
+            Stream.concat(destinations.keySet().stream(), destinations.values().stream())
+                    .filter(path -> !path.equals(Lineage.GONE) && mayBeNew(records.pending(path)))
+                    .forEach(path -> records.countAsAdded(path, head.commit().sequence()));
         }
+    }
+
+    /** Returns whether a node may have been added between moves: it gets no handover, or one from a path that was left earlier. */
+    private boolean mayBeNew(@Nullable Pending row) {
+        if (row == null || row.getRemoved()) {
+            return false;
+        }
+        Pending source = row.getMovedFrom().isEmpty() ? null : records.pending(row.getMovedFrom());
+        return source == null || source.getLeft() <= cursor.getSequence();
     }
 
     /** Returns the path at the head of a target of an earlier commit, or {@link Lineage#GONE}. */
@@ -283,9 +296,7 @@ final class Comparison {
         if (!isSame && !pending.hasOpen()) {
             dueAtOnce(pending);
         }
-        if (!digest.isEmpty() && !pending.getVacates()) {
-            pending.clearLeft();
-        } else if (pending.getLeft() == 0 && continues) {
+        if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0 && continues) {
             pending.setLeft(Math.max(pending.getSince(), cursor.getSequence() + 1));
         }
         records.putPending(path, setRemoved(pending, digest.isEmpty()));

@@ -5,6 +5,7 @@ import static io.revtree.ledger.Lineage.GONE;
 import com.google.protobuf.ByteString;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
+import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,9 @@ final class Handovers {
         destinations.forEach((path, to) -> {
             String from = leave(path, to, contents);
             if (!from.isEmpty() && !to.equals(GONE)) {
-                arrivals.add(() -> arrive(due(to), from, row(path)));
+                Result last = holds(records, path) ? records.result(path) : null;
+                long added = last == null ? Records.added(row(path)) : last.getAdded();
+                arrivals.add(() -> arrive(due(to).setAdded(added), from, row(path)));
             }
         });
         arrivals.forEach(Runnable::run);
@@ -122,7 +125,7 @@ final class Handovers {
             next.setVacates(old.getVacates()).setMovedTo(old.getMovedTo());
         }
         if (call.isRemoved() || old.getVacates() || old.getOpen().getAgain()) {
-            next.setMovedFrom(old.getMovedFrom());
+            next.setMovedFrom(old.getMovedFrom()).setAdded(old.getAdded());
         }
         withNextStray(next.addAllStrays(old.getStraysList()));
     }

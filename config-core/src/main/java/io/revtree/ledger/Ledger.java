@@ -160,8 +160,7 @@ public final class Ledger {
                     Pending.Builder due =
                             Pending.newBuilder().setUncertain(true).setSinceTime(now);
                     if (old != null) {
-                        // An addition keeps its commit, which tells the removals that it must follow.
-                        due.setSince(old.getHasResult() || old.getRemoved() ? 0 : old.getSince())
+                        due.setAdded(Records.added(old))
                                 .setLeft(old.getLeft())
                                 .setTried(old.getTried())
                                 .setVacates(old.getVacates())

@@ -105,8 +105,9 @@ public final class LedgerEdit {
         Result last = records.result(path);
         var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, last != null && !old.getUncertain());
         Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
-        if (last == null && !call.isRemoved() && old.getMovedFrom().isEmpty()) {
-            header.setAdded(Math.max(header.getAdded(), old.getSince()));
+        if (last == null && !call.isRemoved()) {
+            long added = old.getMovedFrom().isEmpty() ? Records.added(old) : old.getAdded();
+            header.setAdded(Math.max(header.getAdded(), added));
         }
         OpenCall.Builder open = OpenCall.newBuilder()
                 .setNumber(number)
@@ -167,6 +168,9 @@ public final class LedgerEdit {
         if (call.isRemoved() && !isMove && old.getLeft() > 0 && header.getAdded() >= old.getLeft()) {
             repeatAdditions(old.getLeft());
         }
+        if (call.isRemoved() && !old.getMovedTo().isEmpty()) {
+            repeat(old.getMovedTo()); // a node that has moved on has waited only for its last path
+        }
         settle(call, old);
     }
 
@@ -177,7 +181,7 @@ public final class LedgerEdit {
                                 .filter(row -> row.getAdded() >= sequence)
                                 .map(Records::path),
                         records.pending()
-                                .filter(row -> !row.getHasResult() && row.getSince() >= sequence)
+                                .filter(row -> !row.getHasResult() && Records.added(row) >= sequence)
                                 .map(Records::path))
                 .forEach(this::repeat);
     }

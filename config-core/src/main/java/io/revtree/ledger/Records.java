@@ -2,6 +2,7 @@ package io.revtree.ledger;
 
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -167,7 +168,7 @@ final class Records {
         Result old = Objects.requireNonNullElse(results.get(key), Result.getDefaultInstance());
         Pending row = pending.get(key);
         if (result != null && row != null) {
-            result.setAdded(row.getHasResult() ? old.getAdded() : row.getSince());
+            result.setAdded(row.getHasResult() ? old.getAdded() : added(row));
         }
         Set<String> unused = readsOf(old);
         Set<String> dropped = new TreeSet<>(old.getDroppedList());
@@ -215,6 +216,15 @@ final class Records {
             replaceResult(result.toBuilder().setAdded(sequence));
             header.setAdded(Math.max(header.getAdded(), sequence));
         }
+        Pending row = pending(path);
+        if (row != null) {
+            putPending(path, row.toBuilder().setAdded(sequence));
+        }
+    }
+
+    /** Returns the sequence at which the node of a target without a result was added. */
+    static long added(PendingOrBuilder row) {
+        return Math.max(row.getSince(), row.getAdded());
     }
 
     /** Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. */
@@ -226,6 +236,7 @@ final class Records {
                         row.toBuilder()
                                 .clearSince()
                                 .clearLeft()
+                                .clearAdded()
                                 .clearRefusedBefore()
                                 .clearTakeBack()));
         readers.all()

@@ -97,6 +97,9 @@ final class DueQueue {
         private final Ranking additions = new Ranking();
 
         private void set(String path, Agenda.@Nullable Entry entry) {
+            if (entry != null && entry.kind() == Kind.ADDITION && removals.contains(path)) {
+                fresh.remove(path); // its node is back, and waits like any other
+            }
             arrivals.remove(path);
             delayed.remove(path);
             removals.remove(path);

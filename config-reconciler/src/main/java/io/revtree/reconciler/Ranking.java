@@ -23,6 +23,10 @@ final class Ranking {
         byPath.put(path, next);
     }
 
+    boolean contains(String path) {
+        return byPath.containsKey(path);
+    }
+
     void remove(String path) {
         Ranked old = byPath.remove(path);
         if (old != null) {

@@ -18,6 +18,8 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random commits between the beginnings and ends of calls, in one thread. The VLAN of a switch stands for its address. */
 @Tag("ci")
@@ -30,9 +32,19 @@ class RandomMovesTest extends Campuses {
     void devicesEndEqualToTheTreeWhetherOrNotAMoveWipesThem() {
         long first = Long.getLong("revtree.seed", 1);
         for (long seed = first; seed < first + SEEDS; seed++) {
-            try (ConfigRoot root = ConfigRoot.create(newStore(), campus(0))) {
-                new Run(root, seed).check();
-            }
+            check(seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {573, 615, 2677, 3251, 4270, 4737})
+    void aRemovalThatEndsSeveralMovesLateLeavesNoDeviceWiped(long seed) {
+        check(seed);
+    }
+
+    private void check(long seed) {
+        try (ConfigRoot root = ConfigRoot.create(newStore(), campus(0))) {
+            new Run(root, seed).check();
         }
     }
 
@@ -44,7 +56,10 @@ class RandomMovesTest extends Campuses {
         private final boolean wipesOnMove;
         private final Map<Integer, Switch> devices = new HashMap<>();
         private final Map<String, Assignment> open = new HashMap<>();
-        private final Set<String> used = new HashSet<>();
+
+        /** The addresses that each name has had. */
+        private final Map<String, Set<Integer>> used = new HashMap<>();
+
         private final List<String> steps = new ArrayList<>();
 
         Run(ConfigRoot root, long seed) {
@@ -59,6 +74,10 @@ class RandomMovesTest extends Campuses {
             for (int i = 0; i < 80; i++) {
                 if (random.nextInt(3) == 0) {
                     commit(anyName(), anyName());
+                } else if (open.isEmpty() && random.nextInt(20) == 0) {
+                    ledger.edit(false, edit -> edit.distrust(0));
+                    root.reconcilers().resume("push");
+                    steps.add("copy");
                 } else {
                     advance(path(anyName()), random.nextInt(4) == 0);
                 }
@@ -81,14 +100,13 @@ class RandomMovesTest extends Campuses {
         /** A node is added only under a new name: in the place of a removed one, it would be an edit of the address. */
         private void commit(String name, String other) {
             if (!root.exists(path(name))) {
-                if (used.add(name)) {
+                if (!used.containsKey(name)) {
+                    used.put(name, new HashSet<>(Set.of(used.size() + 1)));
                     setVlan(root, name, used.size());
                     steps.add("add " + name);
                 }
             } else if (!root.exists(path(other))) {
-                used.add(other);
-                root.move(path(name), path(other));
-                steps.add("mv " + name + " " + other);
+                move(name, other);
             } else if (random.nextInt(3) == 0) {
                 root.remove(path(name));
                 steps.add("rm " + name);
@@ -96,6 +114,20 @@ class RandomMovesTest extends Campuses {
                 root.setField(path(name), "profile", other);
                 steps.add("set " + name);
             }
+        }
+
+        /** An edit in the same commit makes the move a removal and an addition. */
+        private void move(String name, String other) {
+            Set<Integer> addresses = used.computeIfAbsent(other, first -> new HashSet<>());
+            addresses.add(root.get(path(name), Switch.class).getVlan());
+            boolean isEdited = addresses.size() == 1 && random.nextInt(3) == 0;
+            root.transactVoid(edits -> {
+                edits.move(path(name), path(other));
+                if (isEdited) {
+                    edits.setField(path(other), "profile", "p" + steps.size());
+                }
+            });
+            steps.add((isEdited ? "mv and set " : "mv ") + name + " " + other);
         }
 
         /** Begins or ends the call for a path. A call that fails has changed its device all the same. */
@@ -111,7 +143,10 @@ class RandomMovesTest extends Campuses {
                 devices.put(wanted.getVlan(), wanted);
             } else if (wipesOnMove || call.movedTo() == null) {
                 Switch last = (Switch) (call.readTried(null) == null ? call.readApplied(null) : call.readTried(null));
-                devices.remove(Objects.requireNonNull(last, steps::toString).getVlan());
+                // A copy also removes targets for which it knows of no call.
+                if (last != null || !steps.contains("copy")) {
+                    devices.remove(Objects.requireNonNull(last, steps::toString).getVlan());
+                }
             }
             Duration backoff = random.nextBoolean() ? HANG : null;
             steps.add((!fails ? "end " : backoff == null ? "refuse " : "fail ") + path);
