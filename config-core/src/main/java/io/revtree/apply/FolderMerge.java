@@ -93,7 +93,8 @@ final class FolderMerge {
         this.contents = new Contents(repository, head.commit(), tree, recorded.head());
         this.bases = found.candidates().stream().map(contents::read).toList();
 
-        Tree renewed = given.tree();
+        // Files that win everywhere would otherwise replace a secret by another text of its value.
+        Tree renewed = options.isExact() ? merger.carried(tree, given.tree()) : given.tree();
         for (Snapshot base : bases) {
             renewed = contents.sealedLike(base, renewed);
         }

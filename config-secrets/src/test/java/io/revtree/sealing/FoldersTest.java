@@ -188,6 +188,21 @@ class FoldersTest {
     }
 
     @Test
+    void anExactApplyKeepsASecretThatARestoreHasSealedAnew() {
+        ConfigRoot root = fleets.create();
+        Folder folder = new Folder("config", List.of("/devices/*"), null, Map.of(A, root.get(A), B, root.get(B)));
+        root.setField(A, "password", "hotfix");
+        fleets.rekey();
+        ConfigRoot holder = fleets.keyHolder();
+        holder.restore(A, "main~2");
+
+        PreparedApply apply = holder.prepareApply(
+                folder, new ApplyOptions(false, true, false), conflict -> MergeChoice.LEAVE, done -> {});
+
+        assertThat(apply.preview().changes()).isEmpty();
+    }
+
+    @Test
     void anEditThatWasSealedWithTheRetiredKeyIsRefused() {
         ConfigRoot root = fleets.create();
         PreparedApply apply =
