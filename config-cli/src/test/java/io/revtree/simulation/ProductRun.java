@@ -42,7 +42,7 @@ final class ProductRun {
      * The end of a step, and the plain values of the branches afterwards.
      *
      * @param arrived the steps whose commits the devices have let stay
-     * @param hasOnlyResealed whether the step has committed the same values in another sealing, because no resealing in history links them
+     * @param hasOnlyResealed whether the step has committed the same values: in a sealing that history does not link, or as a merge of a rekey
      */
     record Result(
             Step step,
@@ -130,7 +130,8 @@ final class ProductRun {
                 .forEach(target -> devices.checkApplied(served, target.path()));
         Map<String, Values> branches = new TreeMap<>(Map.of(MAIN, served));
         User.TEAMS.forEach(team -> branches.put(team.branch(), product.plain(team.branch())));
-        boolean hasOnlyResealed = (admin.mayHavePrunedResealing() || step.action() == Action.APPLY)
+        boolean hasOnlyResealed = (admin.mayHavePrunedResealing()
+                        || EnumSet.of(Action.APPLY, Action.MERGE, Action.LAND).contains(step.action()))
                 && history.steps(change -> change.cells.isEmpty()).contains(step.number());
         return new Result(
                 step,

@@ -111,8 +111,12 @@ final class ProductSimulation {
                         branch,
                         differences);
             });
+            if (other.step().action() == Action.PROPOSE && other.ending() == ProductRun.Ending.REFUSED) {
+                return; // the branch had nothing to propose but its merge of a rekey
+            }
             // An undo counts a commit that changes no value, and sees which of two equal deadlines came first.
-            if (results.get(i).hasOnlyResealed() || isReordered(results.get(i).rollbacks(), other.rollbacks())) {
+            if ((results.get(i).hasOnlyResealed() && !other.hasOnlyResealed())
+                    || isReordered(results.get(i).rollbacks(), other.rollbacks())) {
                 return;
             }
         }
