@@ -249,6 +249,17 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
+     * Returns whether a prune has left a gap in {@link #log()} after a commit. A log shows only the net change of a gap, as a change of
+     * the next commit.
+     *
+     * @param earlier a commit of the log
+     * @return true if a commit between that one and this state is pruned
+     */
+    public boolean isPrunedSince(Commit earlier) {
+        return upToDate().commits().isPrunedSince(commit, earlier.sequence());
+    }
+
+    /**
      * Returns the commits of {@link #log()} that created or removed a node, or changed its own fields. Unlike {@link #log(String)}, it
      * leaves out those that only changed its children.
      *

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests for undo, and for rm --all. */
 @Tag("ci")
@@ -150,6 +152,32 @@ class UndoTest {
         revtree.run("prune", "--last", "1").succeeds();
         undoTo(5);
         revtree.run("undo", "/devices/olt-1").fails(1, "nothing is left to undo; older commits were pruned");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/notes/0", "/devices/olt-1"})
+    void anUndoDoesNotPassOverAPrunedChange(String undone) {
+        revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        revtree.run("tag", "kept").succeeds();
+        revtree.run("set", "/notes/0", "text=edited").commit();
+        revtree.run("set", "/devices/olt-1", "vlan=7").commit();
+        revtree.run("set", "/devices/olt-1", "vlan=8").commit();
+        undo(undone);
+        revtree.run("prune", "--last", undone.startsWith("/notes") ? "1" : "2").succeeds();
+
+        revtree.run("undo", "/devices/olt-1").fails(1, "may have been pruned");
+    }
+
+    @Test
+    void anUndoDoesNotPassOverPrunedChangesThatCancelOut() {
+        revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        revtree.run("tag", "kept").succeeds();
+        revtree.run("set", "/devices/olt-1", "vlan=7").commit();
+        revtree.run("set", "/devices/olt-1", "vlan=6").commit();
+        revtree.run("prune", "--last", "1").succeeds();
+
+        revtree.run("undo", "/devices/olt-1").fails(1, "may have been pruned");
+        revtree.run("undo", "/devices/olt-1", "vlan").fails(1, "may have been pruned");
     }
 
     private void hasNotes(String... texts) {

@@ -342,6 +342,21 @@ public final class Commits {
                 + (below == null ? "none" : below.id() + " of " + CommitObject.instant(below.time())) + " before it");
     }
 
+    /** Returns whether the first parents of a commit lack one that has a sequence or a higher one. */
+    public boolean isPrunedSince(CommitObject newest, long sequence) {
+        return search(() -> {
+            for (CommitObject at = newest; at.sequence() > sequence; ) {
+                CommitObject far = skipPointer(at, sequence);
+                CommitObject next = far == null ? parent(at) : far;
+                if (next == null || (far == null && next.sequence() < at.sequence() - 1)) {
+                    return true;
+                }
+                at = next;
+            }
+            return false;
+        });
+    }
+
     /**
      * Goes back along first parents as far as one read leads, but not past a sequence; returns null at the end of the
      * line.

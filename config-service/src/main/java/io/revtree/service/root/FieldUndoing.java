@@ -93,6 +93,9 @@ final class FieldUndoing implements UndoEdits {
         try (Stream<Commit> log = head.logOfOwnFields(path)) {
             change = newestNotUndone(log.iterator());
         }
+        if (head.isPrunedSince(change.commit)) {
+            throw refusal(Undoing.MAY_BE_PRUNED);
+        }
         requireSameNode(change.commit);
         FieldUpdate update = takeBack(place, change.before);
         transaction.update(path, update.message(), update.mask());
@@ -152,7 +155,7 @@ final class FieldUndoing implements UndoEdits {
 
     private void stepBack(Commit commit, NestedValue after) {
         if (!read(root.at(commit.id().toString())).equals(version)) {
-            throw refusal("the commit that changed it last may have been pruned; restore returns to any state");
+            throw refusal(Undoing.MAY_BE_PRUNED);
         }
         ConfigSnapshot older = root.at(commit.parents().get(0).toString());
         if (!older.exists(path) && !isSingleChild()) {

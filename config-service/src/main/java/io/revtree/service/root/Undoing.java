@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** The edits of one undo: they take back the newest change of a place that is not undone yet. */
 final class Undoing implements UndoEdits {
 
+    static final String MAY_BE_PRUNED =
+            "the commit that changed it last may have been pruned; restore returns to any state";
+
     private static final int SHORT_ID_DIGITS = 12;
 
     private final ConfigRoot root;
@@ -47,6 +50,9 @@ final class Undoing implements UndoEdits {
         try (Stream<Commit> log = place.isRoot() ? head.log() : head.log(place.toString())) {
             UndoHistory history = new UndoHistory(place, log.iterator());
             for (Commit next = history.next(); next != null && next.sequence() > 0; next = history.next()) {
+                if (head.isPrunedSince(next)) {
+                    throw refusal(path + ": " + MAY_BE_PRUNED);
+                }
                 String before = next.parents().get(0).toString();
                 if (place.isRoot() && root.at(before).revision().equals(next.revision())) {
                     throw changedNoValue(next);
