@@ -153,8 +153,9 @@ final class ProductRun {
             boolean isFailure =
                     EnumSet.range(FaultKind.TOO_LARGE, FaultKind.INTERNAL).contains(RequestException.kindOf(e));
             Promise.REFUSALS_ARE_SOUND.check(!isFailure && !(isOwnWork(step) && RequestException.isForbidden(e)), e);
-            boolean mayMisjudgeSecrets =
-                    step.user() == User.B && step.action() != Action.APPLY && admin.mayHavePrunedResealing();
+            boolean mayMisjudgeSecrets = step.user() == User.B
+                    && (admin.mayHavePrunedResealing()
+                            || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret()));
             if (!(e instanceof MergeConflictException) || mayMisjudgeSecrets) {
                 return Ending.REFUSED;
             }

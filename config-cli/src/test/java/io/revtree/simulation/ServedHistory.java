@@ -87,6 +87,15 @@ final class ServedHistory {
         return List.copyOf(rollbacks);
     }
 
+    /** Returns whether an earlier secret has returned. If it was sealed anew for that, only the private key recognises it. */
+    boolean hasBroughtBackASecret() {
+        return changes.stream()
+                .filter(change -> change.isTakenBack
+                        || Set.of(Action.UNDO, Action.RESTORE, Action.REVERT).contains(change.step.action()))
+                .flatMap(change -> change.cells.keySet().stream())
+                .anyMatch(cell -> Set.of("pw", "pin").contains(cell.field()));
+    }
+
     boolean isTakenBack(Step step) {
         return changes.stream().anyMatch(change -> change.step.equals(step) && change.isTakenBack);
     }
