@@ -51,8 +51,8 @@ final class Comparison {
     /** The targets that were removed between the two calls of a move, unless they have moved on. */
     private final Map<String, String> lostArrivals = new TreeMap<>();
 
-    /** The targets whose nodes are back before their removals have succeeded. */
-    private final List<String> returned = new ArrayList<>();
+    /** The targets whose nodes are back before their removals have succeeded, or are new on a branch that was reset. */
+    private final List<String> appeared = new ArrayList<>();
 
     Comparison(Repository repository, Records records, CommitState head, Ledger.Merges merges) {
         this.repository = repository;
@@ -104,7 +104,7 @@ final class Comparison {
         } else {
             compareSome(List.copyOf(affected));
         }
-        returned.forEach(path -> records.countAsAdded(path, commit.sequence()));
+        appeared.forEach(this::countAsAdded);
         if (affected == null || !affected.isEmpty()) {
             followMoves();
         }
@@ -129,8 +129,12 @@ final class Comparison {
             compareSome(handovers.record(destinations, path -> contentAt(cursor.getCommit(), path)));
             Stream.concat(destinations.keySet().stream(), destinations.values().stream())
                     .filter(path -> !path.equals(Lineage.GONE) && mayBeNew(records.pending(path)))
-                    .forEach(path -> records.countAsAdded(path, head.commit().sequence()));
+                    .forEach(this::countAsAdded);
         }
+    }
+
+    private void countAsAdded(String path) {
+        records.countAsAdded(path, Math.max(1, head.commit().sequence()));
     }
 
     /** Returns whether a node may have been added between moves: it gets no handover, or one from a path that was left earlier. */
@@ -282,8 +286,9 @@ final class Comparison {
         if (old != null && !old.getMovedFrom().isEmpty() && digest.isEmpty()) {
             lostArrivals.put(path, Lineage.GONE);
         }
-        if (old != null && old.getRemoved() && !digest.isEmpty()) {
-            returned.add(path);
+        boolean isReset = !continues && !cursor.getCommit().isEmpty();
+        if (!digest.isEmpty() && (old == null ? last == null && isReset : old.getRemoved())) {
+            appeared.add(path);
         }
         if (isSame && (old == null || !(old.getUncertain() || Handovers.isInvolved(old)))) {
             records.putPending(path, null);
@@ -296,8 +301,8 @@ final class Comparison {
         if (!isSame && !pending.hasOpen()) {
             dueAtOnce(pending);
         }
-        if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0 && continues) {
-            pending.setLeft(Math.max(pending.getSince(), cursor.getSequence() + 1));
+        if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0) {
+            pending.setLeft(continues ? Math.max(pending.getSince(), cursor.getSequence() + 1) : 1);
         }
         records.putPending(path, setRemoved(pending, digest.isEmpty()));
     }

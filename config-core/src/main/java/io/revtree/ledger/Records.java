@@ -1,5 +1,6 @@
 package io.revtree.ledger;
 
+import java.util.function.LongUnaryOperator;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
@@ -227,16 +228,23 @@ final class Records {
         return Math.max(row.getSince(), row.getAdded());
     }
 
-    /** Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. */
+    /**
+     * Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. The pending removals, and the
+     * additions that may overtake one of them, all count as changes of the commit 1.
+     */
     void forgetSequences() {
-        header.clearAdded();
+        long oldestRemoval = pending().mapToLong(Pending::getLeft).filter(left -> left > 0).min().orElse(Long.MAX_VALUE);
+        LongUnaryOperator renumbered = sequence -> sequence >= oldestRemoval ? 1 : 0;
+        header.setAdded(renumbered.applyAsLong(header.getAdded()));
+        results().filter(row -> row.getAdded() > 0)
+                .forEach(row -> replaceResult(row.toBuilder().setAdded(renumbered.applyAsLong(row.getAdded()))));
         pending()
                 .forEach(row -> putPending(
                         path(row),
                         row.toBuilder()
                                 .clearSince()
-                                .clearLeft()
-                                .clearAdded()
+                                .setLeft(renumbered.applyAsLong(row.getLeft()))
+.setAdded(renumbered.applyAsLong(added(row)))
                                 .clearRefusedBefore()
                                 .clearTakeBack()));
         readers.all()

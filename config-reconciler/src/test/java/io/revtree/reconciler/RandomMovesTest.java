@@ -2,12 +2,13 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
 import io.revtree.ledger.Assignment;
 import io.revtree.ledger.Ledger;
+import io.revtree.ledger.LedgerEdit;
 import io.revtree.ledger.Ledgers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,112 +35,162 @@ class RandomMovesTest extends Campuses {
     void devicesEndEqualToTheTreeWhetherOrNotAMoveWipesThem() {
         long first = Long.getLong("revtree.seed", 1);
         for (long seed = first; seed < first + SEEDS; seed++) {
-            check(seed);
+            try (ConfigRoot root = ConfigRoot.create(newStore(), campus(0))) {
+                Run run = new Run(root, seed % 2 == 0);
+                Random random = new Random(seed);
+                for (int i = 0; i < 80; i++) {
+                    run.take(run.anyStep(random));
+                }
+                run.finish("seed " + seed);
+            }
         }
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {573, 615, 2677, 3251, 4270, 4737})
-    void aRemovalThatEndsSeveralMovesLateLeavesNoDeviceWiped(long seed) {
-        check(seed);
-    }
-
-    private void check(long seed) {
-        try (ConfigRoot root = ConfigRoot.create(newStore(), campus(0))) {
-            new Run(root, seed).check();
-        }
+    @ValueSource(
+            strings = {
+                // A node is replaced between two moves.
+                "add a, add f, begin f, mv f c, replace c f, rm a, mv f a",
+                "add f, copy, mv f e, begin e, begin f, replace e f, mv f a",
+                // The records of a path outlast the first call of a move.
+                "add f, add a, begin a, end a, mv f e, begin e, rm a, begin f, replace e f, mv f a",
+                "add a, begin a, end a, add e, begin e, rm e, mv a e, begin a, end a, replace e a",
+                // A node moves on, and is applied, while the removal at its first path runs.
+                "add f, add d, begin d, mv f c, add b, begin c, end c, end d, rm d, begin b, begin d, end d, mv c f,"
+                        + " mv b c, begin c, end b, mv c d, begin b, refuse b, begin d, end c, end d, mv d c, begin d,"
+                        + " end d, begin b, begin c, end c, end b",
+                // The records lose the sequences of their commits.
+                "add e, begin e, end e, replace e b, copy",
+                "add e, begin e, end e, replace e b, recreate",
+                "add e, begin e, end e, replace e b, look, recreate",
+                "add e, begin e, end e, replace e b, begin b, end b, recreate"
+            })
+    void aRemovalThatEndsLateLeavesNoDeviceWiped(String script) {
+        Run run = new Run(create(0), true);
+        List.of(script.split(", ")).forEach(run::take);
+        run.finish("script");
     }
 
     private static final class Run {
 
+        private static final String SERVED = "live";
+
         private final ConfigRoot root;
         private final Ledger ledger;
-        private final Random random;
         private final boolean wipesOnMove;
         private final Map<Integer, Switch> devices = new HashMap<>();
-        private final Map<String, Assignment> open = new HashMap<>();
+        private final Map<String, Assignment> open = new TreeMap<>();
 
         /** The addresses that each name has had. */
         private final Map<String, Set<Integer>> used = new HashMap<>();
 
         private final List<String> steps = new ArrayList<>();
+        private ConfigBranch branch;
 
-        Run(ConfigRoot root, long seed) {
+        Run(ConfigRoot root, boolean wipesOnMove) {
             this.root = root;
-            this.ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class);
-            this.random = new Random(seed);
-            this.wipesOnMove = seed % 2 == 0;
-            steps.add("seed " + seed);
+            this.branch = root.branch(SERVED, "main");
+            this.ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, SERVED, Switch.class);
+            this.wipesOnMove = wipesOnMove;
         }
 
-        void check() {
-            for (int i = 0; i < 80; i++) {
-                if (random.nextInt(3) == 0) {
-                    commit(anyName(), anyName());
-                } else if (open.isEmpty() && random.nextInt(20) == 0) {
+        String anyStep(Random random) {
+            String name = anyOf(NAMES, random);
+            if (random.nextInt(3) == 0) {
+                return anyCommit(name, random);
+            } else if (open.isEmpty() && random.nextInt(20) == 0) {
+                return "copy";
+            } else if (random.nextInt(40) == 0) {
+                return "recreate";
+            } else if (!open.containsKey(name)) {
+                return "begin " + name;
+            }
+            return (random.nextInt(4) > 0 ? "end " : random.nextBoolean() ? "fail " : "refuse ") + name;
+        }
+
+        /** A name gets a second address only by a pure move. Otherwise the reconciler would see an edit of the address. */
+        private String anyCommit(String name, Random random) {
+            String other = anyOf(NAMES, random);
+            if (!branch.exists(path(name))) {
+                return used.containsKey(name) ? "look" : "add " + name;
+            } else if (branch.exists(path(other))) {
+                return random.nextInt(3) == 0 ? "rm " + name : "set " + name + " " + other;
+            }
+            boolean keepsAddress = Set.of(address(name)).containsAll(used.getOrDefault(other, Set.of()));
+            return (keepsAddress && random.nextInt(3) == 0 ? "replace " : "mv ") + name + " " + other;
+        }
+
+        private static String anyOf(List<String> words, Random random) {
+            return words.get(random.nextInt(words.size()));
+        }
+
+        private int address(String name) {
+            return branch.get(path(name), Switch.class).getVlan();
+        }
+
+        void take(String step) {
+            steps.add(step);
+            String[] words = step.split(" ", -1);
+            switch (words[0]) {
+                case "add" -> add(words[1]);
+                case "rm" -> branch.remove(path(words[1]));
+                case "set" -> branch.setField(path(words[1]), "profile", words[2]);
+                case "mv" -> move(words[1], words[2], false);
+                case "replace" -> move(words[1], words[2], true);
+                case "look" -> ledger.edit(false, edit -> {});
+                case "begin" -> begin(words[1]);
+                case "end" -> end(words[1], LedgerEdit::succeeded);
+                case "fail" -> end(words[1], (edit, call) -> edit.failed(call, "failed", HANG, true));
+                case "refuse" -> end(words[1], (edit, call) -> edit.failed(call, "refused", null, true));
+                case "copy" -> {
                     ledger.edit(false, edit -> edit.distrust(0));
                     root.reconcilers().resume("push");
-                    steps.add("copy");
-                } else {
-                    advance(path(anyName()), random.nextInt(4) == 0);
                 }
+                case "recreate" -> {
+                    root.merge(SERVED);
+                    root.deleteBranch(SERVED);
+                    branch = root.branch(SERVED, "main");
+                }
+                default -> throw new IllegalArgumentException(step);
             }
+        }
+
+        /** Lets all due calls succeed, in the order of their names, and compares the devices with the tree. */
+        void finish(String label) {
             for (int rounds = 0; !status(root).hasArrived(); rounds++) {
-                assertThat(rounds).as("%s", steps).isLessThan(20);
+                assertThat(rounds).as("%s: %s", label, steps).isLessThan(20);
                 root.reconcilers().retryAll("push");
-                NAMES.forEach(name -> advance(path(name), false));
-                List.copyOf(open.keySet()).forEach(path -> advance(path, false));
+                NAMES.stream().filter(name -> !open.containsKey(name)).forEach(this::begin);
+                List.copyOf(open.keySet()).forEach(name -> end(name, LedgerEdit::succeeded));
             }
             assertThat(devices.values())
-                    .as("%s", steps)
-                    .containsExactlyInAnyOrderElementsOf(root.list("/sites/a/switches", Switch.class));
+                    .as("%s: %s", label, steps)
+                    .containsExactlyInAnyOrderElementsOf(branch.list("/sites/a/switches", Switch.class));
         }
 
-        private String anyName() {
-            return NAMES.get(random.nextInt(NAMES.size()));
-        }
-
-        /** A node is added only under a new name: in the place of a removed one, it would be an edit of the address. */
-        private void commit(String name, String other) {
-            if (!root.exists(path(name))) {
-                if (!used.containsKey(name)) {
-                    used.put(name, new HashSet<>(Set.of(used.size() + 1)));
-                    setVlan(root, name, used.size());
-                    steps.add("add " + name);
-                }
-            } else if (!root.exists(path(other))) {
-                move(name, other);
-            } else if (random.nextInt(3) == 0) {
-                root.remove(path(name));
-                steps.add("rm " + name);
-            } else {
-                root.setField(path(name), "profile", other);
-                steps.add("set " + name);
-            }
+        private void add(String name) {
+            used.put(name, new HashSet<>(Set.of(used.size() + 1)));
+            branch.put(path(name), device(name, used.size()));
         }
 
         /** An edit in the same commit makes the move a removal and an addition. */
-        private void move(String name, String other) {
-            Set<Integer> addresses = used.computeIfAbsent(other, first -> new HashSet<>());
-            addresses.add(root.get(path(name), Switch.class).getVlan());
-            boolean isEdited = addresses.size() == 1 && random.nextInt(3) == 0;
-            root.transactVoid(edits -> {
+        private void move(String name, String other, boolean isEdited) {
+            used.computeIfAbsent(other, first -> new HashSet<>()).add(address(name));
+            branch.transactVoid(edits -> {
                 edits.move(path(name), path(other));
                 if (isEdited) {
                     edits.setField(path(other), "profile", "p" + steps.size());
                 }
             });
-            steps.add((isEdited ? "mv and set " : "mv ") + name + " " + other);
         }
 
-        /** Begins or ends the call for a path. A call that fails has changed its device all the same. */
-        private void advance(String path, boolean fails) {
-            Assignment call = open.remove(path);
-            if (call == null) {
-                ledger.edit(false, edit -> edit.begin(List.of(path), HANG).forEach(begun -> open.put(path, begun)));
-                steps.add(open.containsKey(path) ? "begin " + path : "look");
-                return;
-            }
+        private void begin(String name) {
+            ledger.edit(false, edit -> edit.begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call)));
+        }
+
+        /** A call that fails has changed its device all the same. */
+        private void end(String name, BiConsumer<LedgerEdit, Assignment> outcome) {
+            Assignment call = Objects.requireNonNull(open.remove(name), steps::toString);
             Switch wanted = (Switch) call.readWanted(null);
             if (wanted != null) {
                 devices.put(wanted.getVlan(), wanted);
@@ -148,10 +201,7 @@ class RandomMovesTest extends Campuses {
                     devices.remove(Objects.requireNonNull(last, steps::toString).getVlan());
                 }
             }
-            Duration backoff = random.nextBoolean() ? HANG : null;
-            steps.add((!fails ? "end " : backoff == null ? "refuse " : "fail ") + path);
-            ledger.edit(
-                    false, fails ? edit -> edit.failed(call, "failed", backoff, true) : edit -> edit.succeeded(call));
+            ledger.edit(false, edit -> outcome.accept(edit, call));
         }
     }
 }
