@@ -10,6 +10,8 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.ledger.Ledger;
+import io.revtree.ledger.Ledgers;
 import io.revtree.status.Deadline;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
@@ -345,6 +347,25 @@ class MovedTargetsTest extends Campuses {
         onRemoval(target -> {});
         root.reconcilers().retry("push", path("a"));
         assertThat(settled()).containsExactly("a", "m", "-a", "m");
+    }
+
+    @Test
+    void aNodeThatReturnsToAQueuedRemovalWaitsForTheOtherRemovals() {
+        running.close();
+        Ledger ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class);
+        DueQueue queue = new DueQueue(1, ledger.clock(), HANG);
+        commit(root, "+a");
+        ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));
+        commit(root, "-a");
+        commit(root, "-m");
+        queue.update(ledger.edit(false, edit -> {}));
+        DueQueue.Lane lane = Objects.requireNonNull(queue.ordinary());
+        assertThat(lane.fresh(2, path -> false)).containsExactly(path("a"), path("m"));
+
+        commit(root, "+a");
+        queue.update(ledger.edit(false, edit -> {}));
+
+        assertThat(lane.fresh(2, path -> false)).containsExactly(path("m"));
     }
 
     @Test
