@@ -342,7 +342,7 @@ public final class Commits {
                 + (below == null ? "none" : below.id() + " of " + CommitObject.instant(below.time())) + " before it");
     }
 
-    /** Returns whether the first parents of a commit lack one that has a sequence or a higher one. */
+    /** Returns whether the walk along first parents from a commit back to a sequence meets a pruned commit. */
     public boolean isPrunedSince(CommitObject newest, long sequence) {
         return search(() -> {
             for (CommitObject at = newest; at.sequence() > sequence; ) {

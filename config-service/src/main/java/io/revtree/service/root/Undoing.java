@@ -67,21 +67,11 @@ final class Undoing implements UndoEdits {
                     undone = next;
                     return;
                 }
-                // It only sealed secrets anew, or is undone at places below, or stands for pruned commits.
-                if (followsPruned(next)) {
-                    throw refusal(path + ": the commit that changed it last was pruned");
-                }
+                // The commit only sealed secrets anew, or is undone at places below.
             }
         }
         throw refusal(path + ": nothing is left to undo; "
                 + (wasPruned() ? "older commits were pruned" : "it is as in the first commit of the tree"));
-    }
-
-    /** Returns whether commits right before one were pruned, so that the log attributes their changes to it. */
-    private boolean followsPruned(Commit commit) {
-        try (Stream<Commit> log = root.at(commit.id().toString()).log()) {
-            return log.skip(1).limit(1).noneMatch(kept -> kept.sequence() == commit.sequence() - 1);
-        }
     }
 
     /** Returns whether the first commit of the tree was pruned. */
