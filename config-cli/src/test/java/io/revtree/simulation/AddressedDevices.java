@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The simulated devices, and a driver that finds them by their addresses.  */
+/** The simulated devices, and a driver that finds them by their addresses. */
 final class AddressedDevices implements Driver<Message> {
     /** The VLAN that every device refuses. */
     static final String BAD_VLAN = "666";
@@ -44,20 +44,22 @@ final class AddressedDevices implements Driver<Message> {
         if (node == null || (target.movedTo() != null && isSparedOnMoves(node))) {
             return;
         }
-        // The whole input is read before the device is called, as revtree reconcile does.
+        String address = Values.text(node, "ip");
+        if (target.isRemoved()) {
+            readers.remove(target.path());
+        }
+        // A driver may connect before it reads its input, or afterwards, as revtree reconcile does.
+        if (target.path().startsWith(User.B.site())) {
+            connect(address);
+        }
         String profile = "/profs/" + Values.text(node, "prof");
         Values input = Values.of(target.path(), node)
                 .with(Values.of(profile, target.view().get(profile)).cells());
-        if (target.isRemoved()) {
-            readers.remove(target.path());
-        } else {
+        if (!target.isRemoved()) {
             readers.add(target.path());
         }
-        String address = Values.text(node, "ip");
         scheduler.rest(scheduler.random().nextLong(TimeUnit.MILLISECONDS.toNanos(5)));
-        if (unreachable.contains(address)) {
-            throw new IOException(address + " does not answer");
-        }
+        connect(address);
         if (target.isRemoved()) {
             configurations.remove(address);
             return;
@@ -68,6 +70,12 @@ final class AddressedDevices implements Driver<Message> {
         Map<String, String> configuration = configuration(input, target.path());
         configurations.put(address, configuration);
         configuration.forEach((field, value) -> received.add(List.of(address, field, value)));
+    }
+
+    private void connect(String address) throws IOException {
+        if (unreachable.contains(address)) {
+            throw new IOException(address + " does not answer");
+        }
     }
 
     /** Half of the devices are wiped at any removal, as by a driver that knows nothing of moves. */

@@ -1,6 +1,5 @@
 package io.revtree.ledger;
 
-import java.util.function.LongUnaryOperator;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -182,7 +182,11 @@ final class Records {
         }
         dropped.addAll(unused);
         if (result != null && result.getFailed() && dropped.size() <= Assignment.READS_MAX) {
-            unused.forEach(read -> editReader(read, key, entry -> entry.setUntil(Math.max(1, firstAfter))));
+            // The device of a removed target will get no later value, so later commits must not wait for it.
+            UnaryOperator<Reader.Builder> edit = result.getDigest().isEmpty()
+                    ? entry -> entry.getUntil() > 0 ? entry : entry.setUntil(Math.max(1, firstAfter))
+                    : Reader.Builder::clearUntil;
+            dropped.forEach(read -> editReader(read, key, edit));
             result.clearDropped().addAllDropped(dropped);
         } else {
             dropped.forEach(read -> readers.put(read + BEFORE_TARGET + key, null));
@@ -233,10 +237,15 @@ final class Records {
      * additions that may overtake one of them, all count as changes of the commit 1.
      */
     void forgetSequences() {
-        long oldestRemoval = pending().mapToLong(Pending::getLeft).filter(left -> left > 0).min().orElse(Long.MAX_VALUE);
+        long oldestRemoval = pending()
+                .mapToLong(Pending::getLeft)
+                .filter(left -> left > 0)
+                .min()
+                .orElse(Long.MAX_VALUE);
         LongUnaryOperator renumbered = sequence -> sequence >= oldestRemoval ? 1 : 0;
         header.setAdded(renumbered.applyAsLong(header.getAdded()));
-        results().filter(row -> row.getAdded() > 0)
+        results()
+                .filter(row -> row.getAdded() > 0)
                 .forEach(row -> replaceResult(row.toBuilder().setAdded(renumbered.applyAsLong(row.getAdded()))));
         pending()
                 .forEach(row -> putPending(
@@ -244,7 +253,7 @@ final class Records {
                         row.toBuilder()
                                 .clearSince()
                                 .setLeft(renumbered.applyAsLong(row.getLeft()))
-.setAdded(renumbered.applyAsLong(added(row)))
+                                .setAdded(renumbered.applyAsLong(added(row)))
                                 .clearRefusedBefore()
                                 .clearTakeBack()));
         readers.all()

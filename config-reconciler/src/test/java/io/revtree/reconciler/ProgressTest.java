@@ -146,7 +146,7 @@ class ProgressTest extends Campuses {
     }
 
     @Test
-    void aCallThatFailsBeforeItsReadStillHoldsTheCommitThatMadeItDue() {
+    void aCallThatFailsBeforeItsReadStillHoldsTheChangesOfThatNode() {
         CommitObject commit = mtu(9000);
         apply("s0", OFFICE);
         Assignment unreachable = begin("s1");
@@ -155,10 +155,28 @@ class ProgressTest extends Campuses {
 
         CommitObject later = mtu(9001);
         apply("s0", OFFICE);
-        assertThat(progress(later)).as("its last call did not read the profile").isEqualTo(APPLIED);
+        assertThat(progress(later)).isEqualTo(WAITING);
 
         apply("s1", OFFICE);
         assertThat(progress(commit)).isEqualTo(APPLIED);
+    }
+
+    @Test
+    void aFailingRemovalHoldsNoChangeOfTheNodesThatItsTargetUsedToRead() {
+        vlan("s1", 2);
+        refuse(begin("s1"));
+        root.remove(path("s1"));
+        refuse(begin("s1"));
+
+        CommitObject commit = mtu(9000);
+        apply("s0", OFFICE);
+        assertThat(progress(commit)).isEqualTo(APPLIED);
+
+        vlan("s1", 2);
+        refuse(begin("s1"));
+        CommitObject later = mtu(9001);
+        apply("s0", OFFICE);
+        assertThat(progress(later)).as("after the return of its node").isEqualTo(WAITING);
     }
 
     @Test
