@@ -113,6 +113,13 @@ final class Installation implements AutoCloseable {
                                         root.at(revision).reveal(cell.path(), Message.class), cell.field())));
     }
 
+    /** Returns whether a commit has changed the text of a secret, and not its value. */
+    boolean reseals(String commit) {
+        String parent = commit + "~1";
+        return stored(parent).changesTo(stored(commit)).size()
+                > plain(parent).changesTo(plain(commit)).size();
+    }
+
     /** Returns the plain values of the sealed texts in fields without the mark. */
     Map<Cell, String> unmarkedSecrets(String branch) {
         Set<String> marked = root.at(branch).schema().secretFields();

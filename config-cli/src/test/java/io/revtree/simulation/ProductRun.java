@@ -50,7 +50,8 @@ final class ProductRun {
             Map<String, Values> branches,
             Set<Integer> arrived,
             List<Step> rollbacks,
-            boolean hasOnlyResealed) {}
+            boolean hasOnlyResealed,
+            boolean hasResealedByRollback) {}
 
     private final Scheduler scheduler;
     private final List<String> transcript;
@@ -139,7 +140,8 @@ final class ProductRun {
                 branches,
                 history.steps(change -> change.hasArrived && !change.isWaiting),
                 history.rollbacks(),
-                hasOnlyResealed);
+                hasOnlyResealed,
+                history.hasResealedByRollback());
     }
 
     private Ending attempt(Step step) {
@@ -153,14 +155,20 @@ final class ProductRun {
             boolean isFailure =
                     EnumSet.range(FaultKind.TOO_LARGE, FaultKind.INTERNAL).contains(RequestException.kindOf(e));
             Promise.REFUSALS_ARE_SOUND.check(!isFailure && !(isOwnWork(step) && RequestException.isForbidden(e)), e);
-            boolean mayMisjudgeSecrets = step.user() == User.B
-                    && (admin.mayHavePrunedResealing()
-                            || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret()));
-            if (!(e instanceof MergeConflictException) || mayMisjudgeSecrets) {
+            if (!(e instanceof MergeConflictException conflict) || mayMisjudgeSecrets(step.user(), conflict)) {
                 return Ending.REFUSED;
             }
             return product.unmarkedSecrets(MAIN).isEmpty() ? Ending.CONFLICT : Ending.UNMARKED_CONFLICT;
         }
+    }
+
+    /** Returns whether a conflict may be one of equal secrets, which only the private key can recognise. */
+    private boolean mayMisjudgeSecrets(User user, MergeConflictException refusal) {
+        boolean isOnSecrets = refusal.conflicts().stream()
+                .allMatch(conflict -> conflict.field().isEmpty() || Cell.SECRET_FIELDS.contains(conflict.field()));
+        boolean lacksLink =
+                admin.mayHavePrunedResealing() || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret());
+        return user == User.B && isOnSecrets && lacksLink;
     }
 
     private boolean isOwnWork(Step step) {

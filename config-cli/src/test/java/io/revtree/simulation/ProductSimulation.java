@@ -98,6 +98,9 @@ final class ProductSimulation {
                     .equals(EnumSet.of(ProductRun.Ending.UNMARKED_CONFLICT, ProductRun.Ending.DONE))) {
                 return; // without the mark, each sealed text is a value of its own
             }
+            if (other.step().action() == Action.UNDO && results.get(i).hasResealedByRollback()) {
+                return; // the log shows the new text as a change, which the undo may take back
+            }
             results.get(i).branches().forEach((branch, values) -> {
                 Map<Cell, String> differences =
                         values.changesTo(Objects.requireNonNull(other.branches().get(branch)));

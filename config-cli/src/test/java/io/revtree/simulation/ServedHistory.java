@@ -53,6 +53,7 @@ final class ServedHistory {
     private final List<Change> changes = new ArrayList<>();
     private final List<Step> rollbacks = new ArrayList<>();
     private Values head;
+    private boolean hasResealedByRollback;
 
     ServedHistory(Installation product, AddressedDevices devices) {
         this.product = product;
@@ -93,7 +94,12 @@ final class ServedHistory {
                 .filter(change -> change.isTakenBack
                         || Set.of(Action.UNDO, Action.RESTORE, Action.REVERT).contains(change.step.action()))
                 .flatMap(change -> change.cells.keySet().stream())
-                .anyMatch(cell -> Set.of("pw", "pin").contains(cell.field()));
+                .anyMatch(cell -> Cell.SECRET_FIELDS.contains(cell.field()));
+    }
+
+    /** Returns whether a rollback has given a secret another text of the same value. It must not tell that the two are equal. */
+    boolean hasResealedByRollback() {
+        return hasResealedByRollback;
     }
 
     boolean isTakenBack(Step step) {
@@ -132,6 +138,7 @@ final class ServedHistory {
             change.isTakenBack = status.state() == DeadlineStatus.State.TAKEN_BACK;
             change.hasArrived |= ("applied by " + Installation.PUSH).equals(status.reason());
             if (change.isTakenBack) {
+                hasResealedByRollback |= product.reseals(String.valueOf(status.result()));
                 byRollback.put(
                         product.root()
                                 .at(String.valueOf(status.result()))
