@@ -260,6 +260,15 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
+     * Returns whether the commit of this state is an upgrade of the schema. Such a commit may seal secrets anew, but changes no value.
+     *
+     * @return true for an upgrade
+     */
+    public boolean isSchemaUpgrade() {
+        return commit.isSchemaUpgrade();
+    }
+
+    /**
      * Returns the commits of {@link #log()} that created or removed a node, or changed its own fields. Unlike {@link #log(String)}, it
      * leaves out those that only changed its children.
      *

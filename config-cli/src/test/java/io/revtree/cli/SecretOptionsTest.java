@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets and their key, as {@code init} and {@code schema} declare, change and print them. */
 class SecretOptionsTest {
@@ -152,6 +154,22 @@ class SecretOptionsTest {
                         .out())
                 .doesNotContain("sealing_key");
         assertThat(revtree.run("export").out()).contains("revtree:sealed:" + Keyring.idOf(newest.publicKey()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"undo /users/ann", "undo /users/ann password"})
+    void anUndoPassesOverARekeyAlsoAfterTheMarkIsRemoved(String undo) {
+        Keyring key = key("lab.key");
+        init("", "--secret", "User.password", "--seal-with", file(key)).commit();
+        revtree.run("add", "/users", "name=ann").commit();
+        revtree.run("set", "/users/ann", "password=hunter2").commit();
+        assertThat(revtree.run("schema", "--seal-with", file(key.withNewKey())).code())
+                .isZero();
+        assertThat(revtree.run("schema", "--no-secret", "User.password").code()).isZero();
+
+        assertThat(revtree.run(undo.split(" ")).code()).isZero();
+
+        assertThat(revtree.run("export").out()).contains("ann").doesNotContain("password");
     }
 
     @Test

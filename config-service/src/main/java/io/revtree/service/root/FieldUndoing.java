@@ -154,7 +154,8 @@ final class FieldUndoing implements UndoEdits {
     }
 
     private void stepBack(Commit commit, NestedValue after) {
-        if (!read(root.at(commit.id().toString())).equals(version)) {
+        ConfigSnapshot newer = root.at(commit.id().toString());
+        if (!read(newer).equals(version)) {
             throw refusal(Undoing.MAY_BE_PRUNED);
         }
         ConfigSnapshot older = root.at(commit.parents().get(0).toString());
@@ -175,7 +176,7 @@ final class FieldUndoing implements UndoEdits {
         }
         if (trace.result() == ValueTrace.Result.FOUND) {
             value = end;
-            if (!isEqual(end, after)) {
+            if (!isEqual(end, after) && !newer.isSchemaUpgrade()) {
                 changes.add(new Change(commit, end, after));
             }
         } else if (end.position() >= 0 && end.pointer().equals(after.pointer())) {

@@ -57,6 +57,9 @@ final class Undoing implements UndoEdits {
                 if (place.isRoot() && root.at(before).revision().equals(next.revision())) {
                     throw changedNoValue(next);
                 }
+                if (root.at(next.id().toString()).isSchemaUpgrade()) {
+                    continue;
+                }
                 transaction.restore(place.toString(), before);
                 history.undoneEarlier()
                         .forEach(below -> transaction.restore(
@@ -67,7 +70,7 @@ final class Undoing implements UndoEdits {
                     undone = next;
                     return;
                 }
-                // The commit only sealed secrets anew, or is undone at places below.
+                // The commit only merged a resealing, or is undone at places below.
             }
         }
         throw refusal(path + ": nothing is left to undo; "
