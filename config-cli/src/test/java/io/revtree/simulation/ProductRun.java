@@ -42,7 +42,7 @@ final class ProductRun {
      * The end of a step, and the plain values of the branches afterwards.
      *
      * @param arrived the steps whose commits the devices have let stay
-     * @param hasOnlyResealed whether the step has committed the same values: in a sealing that history does not link, or as a merge of a rekey
+     * @param hasResealed whether the step has committed values that were there: in a sealing that history does not link, or as a merge of a rekey
      */
     record Result(
             Step step,
@@ -50,7 +50,7 @@ final class ProductRun {
             Map<String, Values> branches,
             Set<Integer> arrived,
             List<Step> rollbacks,
-            boolean hasOnlyResealed,
+            boolean hasResealed,
             boolean hasResealedByRollback) {}
 
     private final Scheduler scheduler;
@@ -131,16 +131,18 @@ final class ProductRun {
                 .forEach(target -> devices.checkApplied(served, target.path()));
         Map<String, Values> branches = new TreeMap<>(Map.of(MAIN, served));
         User.TEAMS.forEach(team -> branches.put(team.branch(), product.plain(team.branch())));
-        boolean hasOnlyResealed = (admin.mayHavePrunedResealing()
-                        || EnumSet.of(Action.APPLY, Action.MERGE, Action.LAND).contains(step.action()))
-                && history.steps(change -> change.cells.isEmpty()).contains(step.number());
+        boolean mayOnlyReseal = admin.mayHavePrunedResealing()
+                || EnumSet.of(Action.APPLY, Action.MERGE, Action.LAND).contains(step.action());
+        boolean hasResealed = history.steps(change -> (mayOnlyReseal && change.cells.isEmpty())
+                        || (change.reseals && cannotCompareSecrets(change.author)))
+                .contains(step.number());
         return new Result(
                 step,
                 ending,
                 branches,
                 history.steps(change -> change.hasArrived && !change.isWaiting),
                 history.rollbacks(),
-                hasOnlyResealed,
+                hasResealed,
                 history.hasResealedByRollback());
     }
 
@@ -166,9 +168,13 @@ final class ProductRun {
     private boolean mayMisjudgeSecrets(User user, MergeConflictException refusal) {
         boolean isOnSecrets = refusal.conflicts().stream()
                 .allMatch(conflict -> conflict.field().isEmpty() || Cell.SECRET_FIELDS.contains(conflict.field()));
-        boolean lacksLink =
-                admin.mayHavePrunedResealing() || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret());
-        return user == User.B && isOnSecrets && lacksLink;
+        return isOnSecrets && cannotCompareSecrets(user);
+    }
+
+    private boolean cannotCompareSecrets(User user) {
+        return user == User.B
+                && (admin.mayHavePrunedResealing()
+                        || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret()));
     }
 
     private boolean isOwnWork(Step step) {

@@ -117,8 +117,8 @@ final class ProductSimulation {
             if (other.step().action() == Action.PROPOSE && other.ending() == ProductRun.Ending.REFUSED) {
                 return; // the branch had nothing to propose but its merge of a rekey
             }
-            // An undo counts a commit that changes no value, and sees which of two equal deadlines came first.
-            if ((results.get(i).hasOnlyResealed() && !other.hasOnlyResealed())
+            // Undos and rollbacks count a new text as a change, and see which of two equal deadlines came first.
+            if ((results.get(i).hasResealed() && !other.hasResealed())
                     || isReordered(results.get(i).rollbacks(), other.rollbacks())) {
                 return;
             }

@@ -23,6 +23,7 @@ final class ServedHistory {
         final Values after;
         final Map<Cell, String> cells;
         final Set<String> readers;
+        boolean reseals;
         boolean isWaiting;
         boolean isTakenBack;
         boolean hasArrived;
@@ -62,7 +63,9 @@ final class ServedHistory {
     }
 
     void add(Step step, User author, Outcome outcome, Values after) {
-        changes.add(new Change(step, author, outcome, head, after, devices.readers()));
+        Change change = new Change(step, author, outcome, head, after, devices.readers());
+        change.reseals = step.action() == Action.APPLY && product.reseals(change.commit);
+        changes.add(change);
         head = after;
         devices.noteAddresses(after);
     }

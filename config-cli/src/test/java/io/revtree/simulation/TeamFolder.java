@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -132,13 +133,14 @@ final class TeamFolder {
         Map<Cell, String> edits = base.values.changesTo(checkout.plain);
         Map<Cell, String> ownEdits =
                 newestStanding(checkout.syncs.stream()).values.changesTo(checkout.plain);
+        Set<Cell> editedHere = Set.copyOf(ownEdits.keySet());
         ownEdits.keySet().retainAll(edits.keySet());
         Intent intent = isExact
                 ? Intent.exactly(product.plain(MAIN).within(container()).changesTo(checkout.plain))
                 : new Intent(
                         ownEdits,
                         (cell, value) -> value.equals(checkout.plain.get(cell))
-                                && (edits.containsKey(cell) || wasTakenBack(cell)));
+                                && (edits.containsKey(cell) || editedHere.contains(cell) || wasTakenBack(cell)));
 
         String command = "apply " + directory(step) + " --prune --allow-empty" + (isExact ? " --exact" : "");
         calls.write(
