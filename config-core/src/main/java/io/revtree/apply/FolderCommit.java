@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FolderCommit implements PreparedApply {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FolderCommit.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.apply.FolderCommit");
 
     private final BranchWriter writer;
     private final Repository repository;

@@ -39,7 +39,7 @@ public final class StoredFolders implements Folders {
 
     static final int TRIES_MAX = 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoredFolders.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.apply.StoredFolders");
 
     private final Repository repository;
 

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FairScheduler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FairScheduler.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.commit.FairScheduler");
 
     /** A process looks for a queue after so much time and so many batches, whichever takes longer. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);

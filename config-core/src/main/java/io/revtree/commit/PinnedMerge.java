@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PinnedMerge implements CommitAttempt, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PinnedMerge.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.commit.PinnedMerge");
 
     private static final Duration PINNED = Duration.ofMinutes(10);
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * </ol>
  */
 public final class Deadlines {
-    private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Deadlines");
 
     private final Repository repository;
     private final DeadlineRecords records;

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tells the observer and the log of each deadline that has ended, once, however often this process sees its record. Thread-safe. */
 final class Endings {
-    private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Keeper");
 
     /** Far more than the records that a tree keeps. */
     private static final int KNOWN_MAX = 10_000;

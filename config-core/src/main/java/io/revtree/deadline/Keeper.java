@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * keepers of a tree work at once; the lease only shows others that there is one. Thread-safe.
  */
 final class Keeper {
-    private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Keeper");
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RECONCILER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);

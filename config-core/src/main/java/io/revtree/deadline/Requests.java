@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /** The requests of one caller about commits with deadlines. Thread-safe. */
 final class Requests implements Confirmations {
-    private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Requests");
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{" + RefName.ID_DIGITS_MIN + ",64}");
     private static final int LISTED_MAX = 10;
     private static final int TAKEN_BACK_MAX = 5;

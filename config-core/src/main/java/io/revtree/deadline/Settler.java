@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * carry it out, also several at once. Each step returns the record afterwards, or null if it is gone. Thread-safe.
  */
 final class Settler {
-    private static final Logger LOG = LoggerFactory.getLogger(Settler.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Settler");
     private static final int TEXT_CHARS_MAX = 500;
 
     private final Repository repository;

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HookReports {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HookReports.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.hooks.HookReports");
 
     private final ConfigObserver observer;
     private final Duration limit;

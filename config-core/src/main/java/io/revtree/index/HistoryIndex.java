@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HistoryIndex implements CommitFollower {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryIndex.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.index.HistoryIndex");
 
     /** Number of smallest spans that one commit makes at most: its own, and some that others have left out. */
     private static final int SPANS_PER_COMMIT_MAX = 4;

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaseKeeper {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.lease.LeaseKeeper");
 
     private static final long TENURE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(3);

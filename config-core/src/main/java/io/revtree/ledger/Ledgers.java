@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 /** The reconcilers of an open tree, by their records in the store. Thread-safe. */
 public final class Ledgers implements Reconcilers {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Ledgers.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
 
     private static final String HEADS = HeadRef.PREFIX + SideRefs.RECONCILER;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");

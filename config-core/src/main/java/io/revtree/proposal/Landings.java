@@ -33,7 +33,7 @@ record Landings(Repository repository, Entries entries) {
     /** The number of undecided commits at which they are fenced off, so that an entry cannot grow by crashes. */
     private static final int UNDECIDED_MAX = 16;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Landings.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.proposal.Landings");
 
     /** Returns whether a commit may be sent. */
     boolean announce(Entry entry, Commit commit, Landing.Builder facts) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** The observers of a root. If one of them throws, the exception is logged, and the others are called. Immutable. */
 public final class ObserverList implements ConfigObserver {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ObserverList.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.repository.ObserverList");
 
     static final ObserverList EMPTY = new ObserverList(List.of());
 

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Schemas {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Schemas.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.repository.Schemas");
 
     private final ObjectReader reader;
     private final TreeSchema program;

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BranchPoller implements BranchListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BranchPoller.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.watch.BranchPoller");
 
     /**
      * Maximum number of heads kept. A feed that is further behind reports all commits in one event and does not need

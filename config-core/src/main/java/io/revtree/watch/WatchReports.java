@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WatchReports {
 
-    private static final Logger LOG = LoggerFactory.getLogger(WatchReports.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.watch.WatchReports");
 
     private final ConfigObserver observer;
 

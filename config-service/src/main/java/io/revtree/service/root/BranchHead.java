@@ -59,7 +59,7 @@ import org.slf4j.LoggerFactory;
 /** The newest snapshot of a branch, and the writes to that branch. Every commit of every front end is made here. Thread-safe. */
 final class BranchHead extends SnapshotState implements TreeHead {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BranchHead.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.service.root.BranchHead");
 
     private final ConfigBranch branch;
     private final WriteResults results;

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RefWatch {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.cassandra.RefWatch");
     private static final Duration STOP_WAIT = Duration.ofSeconds(2);
 
     private final Duration interval;

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RefWatch implements Runnable, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.consul.RefWatch");
 
     /** The shortest time between two queries, since keys of other programs may end each query at once. */
     private static final Duration PACE = Duration.ofMillis(10);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RefWatch implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.etcd.RefWatch");
     private static final long BACKOFF_MILLIS_MIN = 50;
     private static final int BACKOFF_DOUBLINGS_MAX = 6;
     private static final long CLOSE_WAIT_MILLIS = 5_000;

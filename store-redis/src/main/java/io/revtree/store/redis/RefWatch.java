@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RefWatch implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.redis.RefWatch");
     private static final long CLOSE_SECONDS = 5;
 
     private final MasterClient master;
