@@ -14,10 +14,10 @@ module io.revtree {
     exports io.revtree.options;
     exports io.revtree.spi;
     exports io.revtree.status;
-    exports io.revtree.value to
+    exports io.revtree.internal.proto.value to
             io.revtree.server,
             io.revtree.service;
-    exports io.revtree.align to
+    exports io.revtree.internal.util.align to
             io.revtree.service;
     exports io.revtree.deadline to
             com.google.protobuf;
@@ -28,23 +28,24 @@ module io.revtree {
             io.revtree.service;
     exports io.revtree.index to
             com.google.protobuf;
-    exports io.revtree.lease to
+    exports io.revtree.internal.workflow.lease to
             io.revtree.reconciler;
     exports io.revtree.ledger to
-            com.google.protobuf,
+            com.google.protobuf;
+    exports io.revtree.internal.workflow.ledger to
             io.revtree.reconciler;
-    exports io.revtree.session to
+    exports io.revtree.internal.bridge to
             io.revtree.server;
-    exports io.revtree.thread to
+    exports io.revtree.internal.util.thread to
             io.revtree.reconciler;
-    exports io.revtree.memory to
+    exports io.revtree.internal.util.memory to
             io.revtree.server,
             io.revtree.service;
-    exports io.revtree.json to
+    exports io.revtree.internal.proto.json to
             io.revtree.server,
             io.revtree.service,
             io.revtree.spring;
-    exports io.revtree.schema to
+    exports io.revtree.internal.proto.schema to
             io.revtree.server,
             io.revtree.service;
 

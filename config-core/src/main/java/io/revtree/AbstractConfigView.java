@@ -1,11 +1,11 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
-import io.revtree.tree.PathPattern;
-import io.revtree.tree.ReadHooks;
-import io.revtree.tree.Tree;
-import io.revtree.value.NestedValue;
-import io.revtree.value.ValueTypes;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.node.Tree;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

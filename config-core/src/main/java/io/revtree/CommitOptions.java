@@ -1,15 +1,15 @@
 package io.revtree;
 
-import io.revtree.history.CommitInfo;
-import io.revtree.history.CommitInfo.Leniency;
-import io.revtree.repository.Settings;
-import io.revtree.secrets.CommitKeys;
-import io.revtree.secrets.Sealing;
+import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.gate.CommitInfo.Leniency;
+import io.revtree.internal.check.secrets.CommitKeys;
+import io.revtree.internal.check.secrets.Sealing;
+import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.tree.node.ChangeSearch;
+import io.revtree.internal.tree.node.Guard;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.Tree;
 import io.revtree.status.Deadline;
-import io.revtree.tree.ChangeSearch;
-import io.revtree.tree.Guard;
-import io.revtree.tree.NodeSet;
-import io.revtree.tree.Tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

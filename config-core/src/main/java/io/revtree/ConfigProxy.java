@@ -1,9 +1,9 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
-import io.revtree.hooks.Hooks;
-import io.revtree.tree.ReadHooks;
-import io.revtree.tree.Tree;
+import io.revtree.internal.check.hooks.Hooks;
+import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.node.Tree;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

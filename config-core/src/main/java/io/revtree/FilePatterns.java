@@ -1,7 +1,7 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
-import io.revtree.apply.Coverage;
+import io.revtree.internal.workflow.apply.Coverage;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
-import io.revtree.gate.Candidate;
-import io.revtree.gate.SchemaPair;
-import io.revtree.tree.PathPattern;
-import io.revtree.tree.Tree;
+import io.revtree.internal.check.gate.Candidate;
+import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.node.Tree;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.revtree;
 
-import io.revtree.log.VisibleCommits;
-import io.revtree.tree.NodeSet;
-import io.revtree.tree.SetState;
+import io.revtree.internal.history.log.VisibleCommits;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.SetState;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package io.revtree;
 
-import io.revtree.commit.Branch;
-import io.revtree.commit.BranchHead;
-import io.revtree.hooks.Worktree;
-import io.revtree.repository.Repository;
-import io.revtree.thread.Retries;
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.check.hooks.Worktree;
+import io.revtree.internal.commit.branch.Branch;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.util.thread.Retries;
+import io.revtree.internal.util.thread.SystemCalls;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;

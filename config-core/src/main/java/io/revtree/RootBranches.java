@@ -1,8 +1,8 @@
 package io.revtree;
 
-import io.revtree.commit.Branches;
-import io.revtree.repository.Repository;
-import io.revtree.watch.BranchWatchers;
+import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.watch.BranchWatchers;
 import java.time.Duration;
 
 /**

@@ -1,14 +1,14 @@
 package io.revtree;
 
-import io.revtree.apply.StoredFolders;
-import io.revtree.commit.Branches;
-import io.revtree.deadline.Deadlines;
-import io.revtree.index.HistoryIndex;
-import io.revtree.index.SpanSizes;
-import io.revtree.ledger.Ledger;
-import io.revtree.ledger.Ledgers;
+import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.history.index.SpanSizes;
+import io.revtree.internal.workflow.apply.StoredFolders;
+import io.revtree.internal.workflow.deadline.Deadlines;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.proposal.ProposalRecords;
-import io.revtree.repository.Repository;
 
 /** The parts that a root shares with all its branches. Thread-safe. */
 record RootParts(

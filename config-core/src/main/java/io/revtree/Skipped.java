@@ -1,6 +1,6 @@
 package io.revtree;
 
-import io.revtree.memory.PagedList;
+import io.revtree.internal.util.memory.PagedList;
 import java.util.List;
 
 /**

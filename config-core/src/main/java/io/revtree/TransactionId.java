@@ -1,6 +1,6 @@
 package io.revtree;
 
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.util.thread.SystemCalls;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 

@@ -2,7 +2,7 @@ package io.revtree;
 
 import static io.revtree.Sample.set;
 import static io.revtree.Sample.version;
-import static io.revtree.thread.Latches.await;
+import static io.revtree.internal.util.thread.Latches.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
-import io.revtree.refs.StoreMeta;
+import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore.Call;
 import java.io.ByteArrayOutputStream;

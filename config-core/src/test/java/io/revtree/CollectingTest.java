@@ -4,9 +4,9 @@ import static io.revtree.Sample.large;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.refs.ExpiringRef;
-import io.revtree.refs.HeadRef;
-import io.revtree.refs.TagRef;
+import io.revtree.internal.commit.refs.ExpiringRef;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;

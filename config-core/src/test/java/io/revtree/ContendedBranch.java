@@ -1,11 +1,11 @@
 package io.revtree;
 
-import io.revtree.refs.WriterQueueRef;
+import io.revtree.internal.commit.refs.WriterQueueRef;
+import io.revtree.internal.util.thread.Retries;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
-import io.revtree.thread.Retries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.commit.SideBranch;
-import io.revtree.refs.SideRefs;
-import io.revtree.repository.Settings;
-import io.revtree.repository.TreeOpener;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.io.IOException;

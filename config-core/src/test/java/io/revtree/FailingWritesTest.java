@@ -3,7 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.repository.MetaRef;
+import io.revtree.internal.commit.repository.MetaRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnknownOutcomeException;

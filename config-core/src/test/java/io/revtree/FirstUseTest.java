@@ -3,11 +3,11 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.revtree.index.SpanSizes;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.proposal.ProposalProtos;
-import io.revtree.repository.Repository;
-import io.revtree.repository.Settings;
-import io.revtree.repository.TreeOpener;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;

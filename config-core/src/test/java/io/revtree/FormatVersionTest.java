@@ -3,12 +3,12 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.commit.SideBranch;
-import io.revtree.refs.RefWriter;
-import io.revtree.refs.StoreMeta;
-import io.revtree.repository.Repository;
-import io.revtree.repository.Settings;
-import io.revtree.repository.TreeOpener;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.refs.RefWriter;
+import io.revtree.internal.commit.refs.StoreMeta;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.sample.Note;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;

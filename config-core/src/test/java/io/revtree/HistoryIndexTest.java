@@ -3,7 +3,7 @@ package io.revtree;
 import static io.revtree.IndexedStores.INDEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.index.SpanSizes;
+import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;

@@ -1,7 +1,7 @@
 package io.revtree;
 
-import io.revtree.object.ObjectReader;
-import io.revtree.refs.HeadRef;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.ForwardingStore;

@@ -3,8 +3,8 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.lease.LeaseRef;
-import io.revtree.refs.RefWriter;
+import io.revtree.internal.commit.refs.RefWriter;
+import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;

@@ -4,7 +4,7 @@ import static io.revtree.CommitOutcome.Kind.COMMITTED;
 import static io.revtree.CommitOutcome.Kind.FAST_FORWARDED;
 import static io.revtree.CommitOutcome.Kind.UNCHANGED;
 import static io.revtree.Sample.version;
-import static io.revtree.merge.ThreeWayMerge.UNDECIDED;
+import static io.revtree.internal.tree.merge.ThreeWayMerge.UNDECIDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -3,7 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.refs.HeadRef;
+import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.store.KvStore;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.revtree;
 
-import static io.revtree.thread.Latches.await;
+import static io.revtree.internal.util.thread.Latches.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.behaviours.RecordingListener;

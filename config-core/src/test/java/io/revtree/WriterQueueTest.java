@@ -4,9 +4,9 @@ import static io.revtree.ContendedBranch.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.refs.HeadRef;
-import io.revtree.refs.RefName;
-import io.revtree.refs.WriterQueueRef;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.refs.RefName;
+import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.store.KvStore;
 import java.time.Duration;
 import java.util.Objects;

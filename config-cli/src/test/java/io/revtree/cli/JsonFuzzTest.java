@@ -8,7 +8,7 @@ import io.revtree.cli.format.Format;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.examples.access.Network;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 

@@ -5,7 +5,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFiles;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.yaml.YamlText;
 import io.revtree.store.KvStore;
 import java.io.IOException;

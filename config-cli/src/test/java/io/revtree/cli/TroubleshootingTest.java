@@ -39,7 +39,7 @@ class TroubleshootingTest {
             "config-server/src/main/java/io/revtree/server/RevtreeServer.java",
             "config-server/src/main/java/io/revtree/server/http/SiteGuard.java",
             "config-persistence-api/src/main/java/io/revtree/store/KvStores.java",
-            "config-core/src/main/java/io/revtree/rules/ValueRules.java",
+            "config-core/src/main/java/io/revtree/internal/check/rules/ValueRules.java",
             "config-core/src/main/java/io/revtree/spi/SecretCipher.java");
 
     private static final String SCHEMA = """

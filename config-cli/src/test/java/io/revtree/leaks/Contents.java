@@ -2,7 +2,7 @@ package io.revtree.leaks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.revtree.object.Compression;
+import io.revtree.internal.tree.object.Compression;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.io.IOException;

@@ -19,7 +19,7 @@ import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.UnexpectedChangeException;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.leaks.Attempt.Fate;
 import io.revtree.leaks.Evidence.Place;
 import io.revtree.store.KvStore;

@@ -11,7 +11,7 @@ import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFiles;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.service.TreeService;

@@ -2,7 +2,7 @@ package io.revtree.folder;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
-import io.revtree.memory.PagedList;
+import io.revtree.internal.util.memory.PagedList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

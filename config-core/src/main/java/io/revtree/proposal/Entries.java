@@ -2,13 +2,13 @@ package io.revtree.proposal;
 
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
-import io.revtree.commit.SideBranch;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.Tree;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Records;
-import io.revtree.refs.SideRefs;
-import io.revtree.repository.Repository;
-import io.revtree.tree.Tree;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

@@ -1,16 +1,16 @@
 package io.revtree.proposal;
 
 import io.revtree.Commit;
-import io.revtree.history.CommitObject;
-import io.revtree.history.Commits;
-import io.revtree.history.HistoryCuts;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.graph.HistoryCuts;
+import io.revtree.internal.commit.refs.CollectionEpochs;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
-import io.revtree.refs.CollectionEpochs;
-import io.revtree.repository.Repository;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;
-import io.revtree.thread.SystemCalls;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

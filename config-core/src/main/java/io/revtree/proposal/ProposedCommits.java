@@ -2,8 +2,8 @@ package io.revtree.proposal;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
-import io.revtree.history.Commits;
-import io.revtree.history.MergedCommits;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.graph.MergedCommits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.revtree.behaviours;
 
-import io.revtree.object.ObjectBatch;
-import io.revtree.object.ObjectReader;
-import io.revtree.object.StoredObject;
+import io.revtree.internal.tree.object.ObjectBatch;
+import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;

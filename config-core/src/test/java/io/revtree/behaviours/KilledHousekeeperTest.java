@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.revtree.ConfigRoot;
 import io.revtree.NoTreeException;
 import io.revtree.behaviours.Housekeeper.Step;
-import io.revtree.refs.RefSnapshot;
+import io.revtree.internal.commit.refs.RefSnapshot;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;

@@ -17,7 +17,7 @@ import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Rounds;
-import io.revtree.object.ObjectReader;
+import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;

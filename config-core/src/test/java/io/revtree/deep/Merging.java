@@ -9,7 +9,7 @@ import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.Schema;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.sample.Gateways.Chain;
 import io.revtree.sample.Gateways.Filter;
 import io.revtree.sample.Gateways.Gateway;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.revtree.ConfigRoot;
 import io.revtree.Rounds;
 import io.revtree.behaviours.TestStore;
-import io.revtree.refs.WriterQueueRef;
+import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.revtree.simulation;
 
-import io.revtree.history.HistoryCuts;
-import io.revtree.object.ObjectKind;
-import io.revtree.object.ObjectReader;
-import io.revtree.object.StoredObject;
-import io.revtree.refs.ExpiringRef;
-import io.revtree.refs.HeadRef;
-import io.revtree.refs.HistoryCutsRef;
-import io.revtree.refs.StoreMeta;
-import io.revtree.refs.TagRef;
+import io.revtree.internal.commit.graph.HistoryCuts;
+import io.revtree.internal.commit.refs.ExpiringRef;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.refs.HistoryCutsRef;
+import io.revtree.internal.commit.refs.StoreMeta;
+import io.revtree.internal.commit.refs.TagRef;
+import io.revtree.internal.tree.object.ObjectKind;
+import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStores;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.revtree.simulation;
 
-import io.revtree.refs.HeadRef;
+import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.Refs;
 import io.revtree.store.StoreLimits;

@@ -1,6 +1,6 @@
 package io.revtree.simulation;
 
-import io.revtree.thread.SimulationThread;
+import io.revtree.internal.util.thread.SimulationThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

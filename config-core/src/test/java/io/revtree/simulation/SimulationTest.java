@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Rounds;
-import io.revtree.refs.WriterQueueRef;
+import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreMoment;
 import java.time.Duration;

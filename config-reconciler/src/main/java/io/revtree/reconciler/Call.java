@@ -2,11 +2,11 @@ package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
-import io.revtree.lease.LeaseKeeper;
-import io.revtree.ledger.Assignment;
-import io.revtree.ledger.LedgerEdit;
+import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.lease.LeaseKeeper;
+import io.revtree.internal.workflow.ledger.Assignment;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.store.StoreUnavailableException;
-import io.revtree.thread.SystemCalls;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,8 +1,8 @@
 package io.revtree.reconciler;
 
-import io.revtree.ledger.Agenda;
-import io.revtree.ledger.Agenda.Kind;
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.ledger.Agenda;
+import io.revtree.internal.workflow.ledger.Agenda.Kind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.revtree.reconciler;
 
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.util.thread.SystemCalls;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;

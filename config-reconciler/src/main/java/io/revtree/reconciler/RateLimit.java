@@ -1,6 +1,6 @@
 package io.revtree.reconciler;
 
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.util.thread.SystemCalls;
 
 /** A token bucket for calls. It saves up a tenth of a second, so that one transaction can begin several. Not thread-safe. */
 final class RateLimit {

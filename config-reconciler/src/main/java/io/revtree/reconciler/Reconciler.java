@@ -2,8 +2,8 @@ package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
-import io.revtree.ledger.Ledger;
-import io.revtree.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.Ledgers;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

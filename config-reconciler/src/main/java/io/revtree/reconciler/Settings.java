@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.util.thread.SystemCalls;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

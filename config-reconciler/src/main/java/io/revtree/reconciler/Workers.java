@@ -1,6 +1,6 @@
 package io.revtree.reconciler;
 
-import io.revtree.thread.SystemCalls;
+import io.revtree.internal.util.thread.SystemCalls;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;

@@ -9,7 +9,7 @@ import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
-import io.revtree.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.TargetStatus.State;

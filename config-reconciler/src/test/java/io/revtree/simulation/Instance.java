@@ -1,6 +1,7 @@
 package io.revtree.simulation;
 
 import io.revtree.ConfigRoot;
+import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Target;
@@ -9,7 +10,6 @@ import io.revtree.simulation.Device.Call;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;
 import io.revtree.store.UnknownOutcomeException;
-import io.revtree.thread.SystemCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

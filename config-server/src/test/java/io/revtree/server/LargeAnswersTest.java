@@ -14,7 +14,7 @@ import io.revtree.Keyring;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.examples.access.Port;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.json.UnrevealedJson;
 import io.revtree.service.yaml.YamlWriter;
 import io.revtree.store.BlobId;

@@ -9,7 +9,7 @@ import com.google.gson.JsonParser;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
-import io.revtree.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.server.http.Route;
 import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.SessionStore;

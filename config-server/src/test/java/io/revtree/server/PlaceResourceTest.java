@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.examples.access.Device;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import org.junit.jupiter.api.Test;
 
 /** The description of a place that the server gives to forms. */

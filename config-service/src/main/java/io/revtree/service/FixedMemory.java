@@ -1,7 +1,7 @@
 package io.revtree.service;
 
 import io.revtree.LimitExceededException;
-import io.revtree.memory.WorkMemory;
+import io.revtree.internal.util.memory.WorkMemory;
 
 /** A bound on each structure of some work, which takes nothing from the memory of others. Immutable. */
 public final class FixedMemory extends WorkMemory {

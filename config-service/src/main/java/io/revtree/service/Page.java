@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.ContentionException;
 import io.revtree.FoundNode;
 import io.revtree.LimitExceededException;
-import io.revtree.memory.WorkMemory;
+import io.revtree.internal.util.memory.WorkMemory;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

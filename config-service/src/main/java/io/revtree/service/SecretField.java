@@ -5,8 +5,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
+import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.value.NodeValues;
-import io.revtree.value.NestedValue;
 import java.util.Objects;
 
 /** The type of a field that a value is sealed for. */

@@ -12,7 +12,7 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;

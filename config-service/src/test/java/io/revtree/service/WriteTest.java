@@ -7,7 +7,7 @@ import io.revtree.ConfigChange;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.examples.access.Device;
-import io.revtree.json.JsonPart;
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;

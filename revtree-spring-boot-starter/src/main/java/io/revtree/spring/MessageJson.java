@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConflictValue;
 import io.revtree.ConflictValues;
 import io.revtree.FieldValue;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +38,7 @@ final class MessageJson {
     /**
      * Reads a message.
      *
-     * @throws io.revtree.json.InvalidJsonException if the text does not fit the type; its message names the field
+     * @throws io.revtree.internal.proto.json.InvalidJsonException if the text does not fit the type; its message names the field
      */
     Message read(String json, Message prototype) {
         return GeneratedMessages.as(prototype, codec.read(json, prototype.getDescriptorForType()));

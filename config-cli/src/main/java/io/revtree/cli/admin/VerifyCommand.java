@@ -10,7 +10,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
-import io.revtree.refs.SideRefs;
+import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,7 @@ import io.revtree.PageRequest;
 import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.Violations;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;

@@ -1,7 +1,7 @@
 package io.revtree.cli.command;
 
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.repository.UserName;
+import io.revtree.internal.commit.repository.UserName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

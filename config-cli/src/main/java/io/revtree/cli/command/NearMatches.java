@@ -4,7 +4,7 @@ import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.PageRequest;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.json.Misspelling;
+import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.service.Page;
 import io.revtree.service.Place;
 import io.revtree.service.TreeState;

@@ -2,10 +2,10 @@ package io.revtree.cli.completion;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.FieldPath;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.NodeValues;
-import io.revtree.value.NestedValue;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,7 +4,7 @@ import io.revtree.Violation;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.TextInput;
-import io.revtree.json.TextPosition;
+import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.service.value.SourceLocation;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.revtree.cli.folder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.revtree.cli.format.Format;
-import io.revtree.json.InvalidJsonException;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 

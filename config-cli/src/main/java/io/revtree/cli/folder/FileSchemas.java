@@ -8,7 +8,7 @@ import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

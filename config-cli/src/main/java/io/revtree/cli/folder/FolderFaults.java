@@ -4,7 +4,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
-import io.revtree.json.InvalidJsonException;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import java.util.Comparator;
 import java.util.TreeSet;
 

@@ -6,7 +6,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.Text;
 import io.revtree.cli.terminal.TextInput;
-import io.revtree.json.InvalidJsonException;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

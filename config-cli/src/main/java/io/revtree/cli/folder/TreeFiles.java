@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.schema.ChildField;
+import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.TreeState;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.revtree.cli.format;
 
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.yaml.YamlText;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;

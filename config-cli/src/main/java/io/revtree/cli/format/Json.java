@@ -5,10 +5,10 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.json.FieldValues;
-import io.revtree.json.InvalidJsonException;
-import io.revtree.json.JsonCodec;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.FieldValues;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.yaml.YamlWriter;
 import org.jspecify.annotations.Nullable;
 

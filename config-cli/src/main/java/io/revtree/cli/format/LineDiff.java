@@ -1,6 +1,6 @@
 package io.revtree.cli.format;
 
-import io.revtree.align.CommonSubsequence;
+import io.revtree.internal.util.align.CommonSubsequence;
 import java.util.ArrayList;
 import java.util.List;
 

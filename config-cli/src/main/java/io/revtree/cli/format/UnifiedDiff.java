@@ -7,9 +7,9 @@ import io.revtree.FieldPath;
 import io.revtree.cli.format.LineDiff.Run;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
+import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeService;
 import io.revtree.service.value.NodeValues;
-import io.revtree.value.NestedValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

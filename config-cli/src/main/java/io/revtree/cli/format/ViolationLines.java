@@ -4,8 +4,8 @@ import io.revtree.RuleViolationException;
 import io.revtree.Violation;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.value.SourceLocation;
-import io.revtree.value.ShortSecrets;
 import org.jspecify.annotations.Nullable;
 
 /** Printer of violations, one on each line: {@code ! network.yaml:12:9: /devices/olt-01 vlan = 5000: too high (vlan-range)}. */

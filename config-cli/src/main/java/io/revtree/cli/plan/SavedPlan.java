@@ -11,7 +11,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Text;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
-import io.revtree.json.JsonPart;
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.service.json.FolderJson;
 import io.revtree.service.json.TreeJson;
 import java.io.IOException;

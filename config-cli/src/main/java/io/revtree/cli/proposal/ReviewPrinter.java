@@ -13,6 +13,7 @@ import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.internal.proto.value.ChangeLines;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
@@ -22,7 +23,6 @@ import io.revtree.service.summary.ChangeGroup;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.TargetChanges;
 import io.revtree.status.Deadline;
-import io.revtree.value.ChangeLines;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.UsageFault;
-import io.revtree.schema.ChildRoutes;
+import io.revtree.internal.proto.schema.ChildRoutes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

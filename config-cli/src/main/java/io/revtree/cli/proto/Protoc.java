@@ -4,7 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.compiler.PluginProtos;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Text;
-import io.revtree.json.ForeignCharacter;
+import io.revtree.internal.proto.json.ForeignCharacter;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -9,7 +9,7 @@ import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
-import io.revtree.json.FieldValues;
+import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.service.TreeState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.revtree.cli.refs;
 import io.revtree.Commit;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Text;
-import io.revtree.refs.UnconfirmedTags;
+import io.revtree.internal.commit.refs.UnconfirmedTags;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefKind;
 import java.util.List;

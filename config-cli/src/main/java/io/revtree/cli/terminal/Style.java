@@ -1,6 +1,6 @@
 package io.revtree.cli.terminal;
 
-import io.revtree.value.ChangeLines;
+import io.revtree.internal.proto.value.ChangeLines;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

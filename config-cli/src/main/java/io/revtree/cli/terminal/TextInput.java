@@ -1,7 +1,7 @@
 package io.revtree.cli.terminal;
 
-import io.revtree.json.InvalidJsonException;
-import io.revtree.json.TextPosition;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.service.yaml.Encoding;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.TextInput;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.SourceLocation;

@@ -9,7 +9,7 @@ import com.google.protobuf.Struct;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -13,7 +13,7 @@ import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Match;
 import io.revtree.examples.access.Network;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

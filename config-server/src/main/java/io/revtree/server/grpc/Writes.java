@@ -11,7 +11,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.FieldPath;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.server.message.Fields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;

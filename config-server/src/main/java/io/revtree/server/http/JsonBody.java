@@ -1,7 +1,7 @@
 package io.revtree.server.http;
 
-import io.revtree.json.JsonPart;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonPart;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.yaml.YamlText;
 import java.util.Map;
 import org.eclipse.jetty.server.Request;

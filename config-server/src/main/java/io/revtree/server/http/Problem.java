@@ -9,7 +9,7 @@ import io.revtree.RuleViolationException;
 import io.revtree.ShiftedElementException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
-import io.revtree.json.InvalidJsonException;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.json.FaultReason;
 import io.revtree.service.json.TreeJson;

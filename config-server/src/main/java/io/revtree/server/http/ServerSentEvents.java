@@ -2,7 +2,7 @@ package io.revtree.server.http;
 
 import com.google.gson.stream.JsonWriter;
 import io.revtree.CommitId;
-import io.revtree.memory.WorkMemory;
+import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.server.watch.EventFormat;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeService;

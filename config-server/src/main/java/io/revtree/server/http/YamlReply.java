@@ -1,7 +1,7 @@
 package io.revtree.server.http;
 
-import io.revtree.json.JsonSink;
-import io.revtree.json.TextParts;
+import io.revtree.internal.proto.json.JsonSink;
+import io.revtree.internal.proto.json.TextParts;
 import io.revtree.service.yaml.YamlWriter;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
 package io.revtree.server.login;
 
 import io.revtree.ContentionException;
+import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.server.login.SealedSession.Header;
 import io.revtree.server.transport.Refusal;
 import io.revtree.service.access.Identity;
-import io.revtree.session.SessionRefs;
 import io.revtree.store.StoreException;
 import java.time.InstantSource;
 import java.util.Collections;

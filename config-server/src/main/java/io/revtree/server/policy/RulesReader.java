@@ -1,8 +1,8 @@
 package io.revtree.server.policy;
 
 import io.revtree.ConfigPath;
-import io.revtree.json.InvalidJsonException;
-import io.revtree.json.Misspelling;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.server.BrokenAccessFileException;
 import io.revtree.server.policy.AccessRules.Protect;
 import io.revtree.server.policy.AccessRules.Rule;

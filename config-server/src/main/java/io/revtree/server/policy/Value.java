@@ -2,9 +2,9 @@ package io.revtree.server.policy;
 
 import com.google.gson.JsonElement;
 import io.revtree.ConfigException;
-import io.revtree.json.Misspelling;
-import io.revtree.json.UntypedScalar;
-import io.revtree.json.ValuePositions;
+import io.revtree.internal.proto.json.Misspelling;
+import io.revtree.internal.proto.json.UntypedScalar;
+import io.revtree.internal.proto.json.ValuePositions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

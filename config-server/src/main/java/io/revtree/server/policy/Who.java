@@ -1,6 +1,6 @@
 package io.revtree.server.policy;
 
-import io.revtree.json.Misspelling;
+import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.service.access.Identity;
 import java.util.List;
 import java.util.Map;

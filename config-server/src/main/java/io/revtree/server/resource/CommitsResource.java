@@ -3,7 +3,7 @@ package io.revtree.server.resource;
 import io.revtree.Commit;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
-import io.revtree.json.JsonPart;
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;

@@ -2,8 +2,8 @@ package io.revtree.server.resource;
 
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
-import io.revtree.json.JsonCodec;
-import io.revtree.json.JsonPart;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.HttpFault;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Condition;

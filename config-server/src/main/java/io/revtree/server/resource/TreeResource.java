@@ -9,7 +9,7 @@ import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;

@@ -4,7 +4,7 @@ import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.MergeChoice;
 import io.revtree.UnexpectedChangeException;
-import io.revtree.json.JsonPart;
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;

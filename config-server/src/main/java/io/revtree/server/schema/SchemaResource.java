@@ -2,7 +2,7 @@ package io.revtree.server.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
-import io.revtree.schema.SchemaText;
+import io.revtree.internal.proto.schema.SchemaText;
 import io.revtree.server.http.Call;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Reply;

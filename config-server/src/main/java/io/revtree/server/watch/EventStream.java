@@ -2,7 +2,7 @@ package io.revtree.server.watch;
 
 import io.revtree.CommitId;
 import io.revtree.Registration;
-import io.revtree.memory.WorkMemory;
+import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.server.login.Admission;
 import io.revtree.server.login.AuditLog;
 import io.revtree.service.Feed;

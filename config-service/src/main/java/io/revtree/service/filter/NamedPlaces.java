@@ -6,7 +6,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Region.Extent;
 import io.revtree.Schema;
-import io.revtree.schema.ChildField;
+import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.Place;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;

@@ -10,7 +10,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.Region.Extent;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.memory.PagedList;
+import io.revtree.internal.util.memory.PagedList;
 import io.revtree.service.access.Permit;
 import java.util.List;
 

@@ -11,7 +11,7 @@ import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.SchemaChange;
 import io.revtree.Violation;
-import io.revtree.json.FieldValues;
+import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;

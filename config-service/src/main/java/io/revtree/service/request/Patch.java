@@ -2,8 +2,8 @@ package io.revtree.service.request;
 
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
-import io.revtree.json.JsonPart;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonPart;
+import io.revtree.internal.proto.json.JsonSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

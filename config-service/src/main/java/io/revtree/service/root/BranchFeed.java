@@ -17,7 +17,7 @@ import io.revtree.Registration;
 import io.revtree.Resync;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Skipped;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Feed;
 import io.revtree.service.WatchEvent;
 import io.revtree.service.access.Permit;

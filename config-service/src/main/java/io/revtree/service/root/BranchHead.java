@@ -21,7 +21,7 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.folder.PreparedApply;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;

@@ -14,7 +14,7 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
 import io.revtree.service.FirstChanges;

@@ -5,7 +5,7 @@ import io.revtree.ConfigPath;
 import io.revtree.FieldValue;
 import io.revtree.LeafChange;
 import io.revtree.Schema;
-import io.revtree.value.NestedValue;
+import io.revtree.internal.proto.value.NestedValue;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.LeafChange;
 import io.revtree.Schema;
-import io.revtree.memory.WorkMemory;
+import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeService;
 import io.revtree.service.summary.ChangeGroup.Kind;

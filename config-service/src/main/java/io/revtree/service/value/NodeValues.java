@@ -5,9 +5,9 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
-import io.revtree.json.JsonSource;
+import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
-import io.revtree.value.NestedValue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +60,7 @@ public final class NodeValues {
      * Returns the update that gives one place a value.
      *
      * @param value the value in protobuf's JSON mapping; null clears a field, and removes an entry or an element
-     * @throws io.revtree.json.InvalidJsonException if the value does not fit the place
+     * @throws io.revtree.internal.proto.json.InvalidJsonException if the value does not fit the place
      */
     public static FieldUpdate with(NestedValue node, FieldPath field, @Nullable JsonSource value) {
         NestedValue place = toEdit(node, field);

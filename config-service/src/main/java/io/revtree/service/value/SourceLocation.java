@@ -1,6 +1,6 @@
 package io.revtree.service.value;
 
-import io.revtree.json.TextPosition;
+import io.revtree.internal.proto.json.TextPosition;
 
 /**
  * A position in a named text.

@@ -1,8 +1,8 @@
 package io.revtree.service.yaml;
 
-import io.revtree.json.ForeignCharacter;
-import io.revtree.json.InvalidJsonException;
-import io.revtree.json.TextPosition;
+import io.revtree.internal.proto.json.ForeignCharacter;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.TextPosition;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.revtree.service.yaml;
 
-import io.revtree.json.TextPosition;
-import io.revtree.json.ValuePositions;
+import io.revtree.internal.proto.json.TextPosition;
+import io.revtree.internal.proto.json.ValuePositions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.revtree.service.yaml;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonPrimitive;
-import io.revtree.json.UntypedScalar;
+import io.revtree.internal.proto.json.UntypedScalar;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 

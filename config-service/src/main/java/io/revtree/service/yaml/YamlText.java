@@ -3,10 +3,10 @@ package io.revtree.service.yaml;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.revtree.json.InvalidJsonException;
-import io.revtree.json.JsonSource;
-import io.revtree.json.TextPosition;
-import io.revtree.json.ValuePositions;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.internal.proto.json.TextPosition;
+import io.revtree.internal.proto.json.ValuePositions;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.Event;
 

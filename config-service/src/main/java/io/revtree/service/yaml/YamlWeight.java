@@ -1,6 +1,6 @@
 package io.revtree.service.yaml;
 
-import io.revtree.json.InvalidJsonException;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

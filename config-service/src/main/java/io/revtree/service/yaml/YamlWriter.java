@@ -2,8 +2,8 @@ package io.revtree.service.yaml;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
-import io.revtree.json.JsonSink;
-import io.revtree.json.TextParts;
+import io.revtree.internal.proto.json.JsonSink;
+import io.revtree.internal.proto.json.TextParts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;

@@ -10,7 +10,7 @@ import io.revtree.examples.access.Health;
 import io.revtree.examples.access.Network;
 import io.revtree.examples.access.Note;
 import io.revtree.examples.access.Port;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.store.KvStores;
 import java.util.List;
 import org.junit.jupiter.api.Test;

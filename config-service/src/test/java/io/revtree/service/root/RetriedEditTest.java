@@ -9,7 +9,7 @@ import io.revtree.ShiftedElementException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
 import io.revtree.examples.access.Network;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;

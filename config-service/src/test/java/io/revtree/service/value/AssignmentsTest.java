@@ -7,7 +7,7 @@ import io.revtree.Schema;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.RequestException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

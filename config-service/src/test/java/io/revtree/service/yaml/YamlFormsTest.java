@@ -8,8 +8,8 @@ import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
-import io.revtree.json.InvalidJsonException;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigView;
-import io.revtree.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.Target;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;

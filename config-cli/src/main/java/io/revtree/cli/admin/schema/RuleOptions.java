@@ -3,7 +3,7 @@ package io.revtree.cli.admin.schema;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.Text;
 import io.revtree.cli.terminal.UsageFault;
-import io.revtree.schema.OwnerOptions;
+import io.revtree.internal.proto.schema.OwnerOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,0 @@
-/**
- * The merge of a folder of files into a branch, and the records of its bases. Files arrive as messages; nothing here knows a file
- * system or a text format.
- */
-@NullMarked
-package io.revtree.apply;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Collections that the core needs and the JDK lacks: a persistent sorted map and compact sets of fingerprints. Nothing
- * here knows objects, trees or stores.
- */
-@NullMarked
-package io.revtree.collection;
-
-import org.jspecify.annotations.NullMarked;

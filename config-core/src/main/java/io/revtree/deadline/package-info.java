@@ -1,8 +1,0 @@
-/**
- * Commits that are taken back unless they are confirmed in time: their records, the keeper of their deadlines, and the way back. No
- * decision rests on a clock or a lease; each is a transaction on the record.
- */
-@NullMarked
-package io.revtree.deadline;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The three-way merge of lists: which elements of two sides are those of a base, and where the sides dispute the order.
- * Nothing here knows protobuf or trees.
- */
-@NullMarked
-package io.revtree.diff3;
-
-import org.jspecify.annotations.NullMarked;

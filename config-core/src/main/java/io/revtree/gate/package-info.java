@@ -1,8 +1,0 @@
-/**
- * The gate that every commit and every preview passes: the ordered list of checks, and the id of a change. It judges
- * finished trees, and never edits or writes.
- */
-@NullMarked
-package io.revtree.gate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Commits as stored objects, and walks over them: parents, first parents, ancestors, merge bases, and the cuts behind
- * which history was pruned. Everything here only reads. The package {@code refs} names commits, and {@code commit}
- * creates them.
- */
-@NullMarked
-package io.revtree.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The refs in which servers share the sessions of browsers. */
+@NullMarked
+package io.revtree.internal.bridge;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package io.revtree.internal.check.gate;
+
+import io.revtree.Violation;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.store.BlobId;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A commit at the gate, exactly as it would land. Both trees are sealed, have one context, and may not be in the store.
+ *
+ * @param branch the name of the branch
+ * @param info the author, the message and the expected change
+ * @param before the tree of the head; an empty one for the first commit
+ * @param after the tree that the branch would have
+ * @param schemaBefore the schema that the head links; null for the first commit
+ * @param schemaAfter the schema that the commit would link
+ * @param secretFields the full names of the secret fields in that schema
+ * @param moves false if the branch would stay where it is
+ * @param ofSecrets the violations that sealing has found
+ */
+public record Candidate(
+        String branch,
+        CommitInfo info,
+        Tree before,
+        Tree after,
+        @Nullable BlobId schemaBefore,
+        BlobId schemaAfter,
+        Set<String> secretFields,
+        boolean moves,
+        List<Violation> ofSecrets) {}

@@ -1,0 +1,67 @@
+package io.revtree.internal.check.gate;
+
+import io.revtree.ChangeId;
+import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.NodeChange;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeDiff;
+import io.revtree.internal.tree.object.Envelope;
+import io.revtree.store.BlobId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the id of a change, as "Change id" in docs/format.md defines it. The cost follows the change. */
+final class ChangeHash {
+
+    private static final byte[] EMPTY = new byte[0];
+
+    private final MessageDigest digest = Envelope.newDigest();
+
+    private ChangeHash() {}
+
+    /**
+     * Returns the id of a commit's change.
+     *
+     * @param before the tree before it with the types of the schema that it links, in which every program finds the
+     *     same nodes
+     * @param after its own tree with these types
+     */
+    static ChangeId of(String storeId, Candidate commit, Tree before, Tree after) {
+        ChangeHash hash = new ChangeHash();
+        hash.add("revtree change 1");
+        hash.add(storeId);
+        hash.add(commit.branch());
+        BlobId replaced = commit.schemaBefore();
+        boolean isSameSchema = commit.schemaAfter().equals(replaced);
+        hash.add(isSameSchema || replaced == null ? EMPTY : replaced.toBytes());
+        hash.add(isSameSchema ? EMPTY : commit.schemaAfter().toBytes());
+        TreeDiff.between(before, after, change -> {
+            hash.add(change.path().toString());
+            hash.add(change.kind().name());
+            hash.add(content(change, change.before(), before));
+            hash.add(content(change, change.after(), after));
+        });
+        return new ChangeId(BlobId.of(hash.digest.digest()));
+    }
+
+    /** Returns one side of a change: the own fields of a node, or the hash of a whole container without keys. */
+    private static byte[] content(NodeChange change, @Nullable Node node, Tree tree) {
+        if (node == null) {
+            return EMPTY;
+        }
+        return change.list() == null
+                ? node.own()
+                : tree.contentId(change.path(), -1).toBytes();
+    }
+
+    private void add(String text) {
+        add(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void add(byte[] part) {
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
+        digest.update(part);
+    }
+}

@@ -1,0 +1,100 @@
+package io.revtree.internal.check.secrets;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigPath;
+import io.revtree.SealedText;
+import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.node.TreeDiff;
+import io.revtree.internal.tree.walk.NodePair;
+import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.store.BlobId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The secrets of the schemas that the commits of an open tree link. Thread-safe. */
+public final class SecretBook {
+
+    private static final int SCHEMAS_MAX = 16;
+    private static final ByteString HIDDEN = ByteString.copyFromUtf8(SealedText.PREFIX + "…");
+
+    private final Function<BlobId, TreeSchema> schemas;
+    private final Function<BlobId, TreeContext> contexts;
+    private final SecretRules rules;
+    private final Map<BlobId, TreeSecrets> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
+
+    /** @param contexts returns types that have all of a schema that commits link, under its names */
+    public SecretBook(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts, SecretRules rules) {
+        this.schemas = schemas;
+        this.contexts = contexts;
+        this.rules = rules;
+    }
+
+    /** Returns the secrets of a schema; null if it has none. */
+    public @Nullable TreeSecrets of(BlobId id) {
+        TreeSchema schema = schemas.apply(id);
+        return schema.hasSecrets() ? secrets(id, schema, contexts.apply(id)) : null;
+    }
+
+    /** Returns the secrets of a schema, also if it has none. */
+    public TreeSecrets ofAny(BlobId id) {
+        return secrets(id, schemas.apply(id), contexts.apply(id));
+    }
+
+    private synchronized TreeSecrets secrets(BlobId id, TreeSchema schema, TreeContext context) {
+        TreeSecrets secrets = recent.compute(
+                id,
+                (same, known) -> known != null && known.schema() == schema && known.context() == context
+                        ? known
+                        : new TreeSecrets(id, schema, context, rules));
+        if (recent.size() > SCHEMAS_MAX) {
+            recent.remove(recent.keySet().iterator().next());
+        }
+        return secrets;
+    }
+
+    /** Returns whether a value that was sealed under one schema is a secret with the same rules under a later one; false in doubt. */
+    public boolean sealsAlike(BlobId earlier, BlobId later) {
+        TreeSchema was = schemas.apply(earlier);
+        TreeSchema now = schemas.apply(later);
+        return now.secretFields().containsAll(was.secretFields()) && (!now.hasRules() || now.hasSameRulesAs(was));
+    }
+
+    /**
+     * Returns the changes between two sealed trees for a preview. A state from before a field was marked has plain values,
+     * which these changes hide.
+     */
+    public List<ConfigChange> changesWithoutPlain(BlobId schema, Tree before, Tree after) {
+        TreeSecrets secrets = of(schema);
+        if (secrets == null) {
+            return TreeDiff.changes(before, after);
+        }
+        List<NodePair> changes = secrets.changes(before, after);
+        return TreeDiff.changes(
+                secrets.replaced(
+                        before, changes.stream().map(NodePair::reversed).toList(), SecretBook::hidden),
+                secrets.replaced(after, changes, SecretBook::hidden));
+    }
+
+    /** Returns the own fields of a node for a conflict, hidden in the same way; null if the node does not exist. */
+    public @Nullable Message nodeWithoutPlain(BlobId schema, Tree tree, ConfigPath path) {
+        Node node = tree.find(path);
+        TreeSecrets secrets = of(schema);
+        if (node == null || secrets == null) {
+            return node == null ? null : node.message();
+        }
+        NodePlace place = NodePlace.of(tree.context().rootType(), path);
+        return node.type().parse(secrets.replaced(place, node.own(), SecretBook::hidden));
+    }
+
+    private static ByteString hidden(SecretValue value) {
+        return value.isSealed() ? value.bytes() : HIDDEN;
+    }
+}

@@ -1,0 +1,332 @@
+package io.revtree.internal.commit.branch;
+
+import io.revtree.ChangeId;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPreview;
+import io.revtree.Registration;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.internal.check.gate.Checks;
+import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.hooks.Hooks;
+import io.revtree.internal.check.secrets.EditSealer;
+import io.revtree.internal.check.secrets.Sealing;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.Guard;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
+import io.revtree.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One branch as this process sees it: the newest known head, and the only way to commit to the branch. The head is
+ * never older than the commits that this process made. Thread-safe.
+ *
+ * <p>A commit takes three steps:
+ *
+ * <ol>
+ *   <li><b>Draft</b> ({@link Drafter}). The committing thread builds the new tree and commit on the newest known head, or on the drafts
+ *       of the threads before it; {@link GroupCommit} schedules them. Every draft passes the gate here. If the content is that of the head, or the
+ *       attempt or the gate refuses it, the draft does not move the branch. That outcome is final once the draft's base is
+ *       confirmed as the head in the store.
+ *   <li><b>Publish</b> ({@link Publisher}). One of the threads, the leader, publishes the waiting drafts as one batch. The publish writes
+ *       every object that is not found at the same place in the base, even if an earlier request wrote it already, and
+ *       moves the head by compare-and-set from the value that was read to that of the highest draft.
+ *   <li><b>Resolve</b> (also {@link Publisher}). If the store does not confirm the publish, the head is read again. While it has not moved, the
+ *       same batch is sent again: should the first request land after all, the second one finds its own commit as the
+ *       head. If the head has moved and an answer was lost, the new commits are searched for the transaction's id. If the
+ *       id is there, the batch has landed. Otherwise the batch never will, because the value that it expected is gone, and
+ *       every draft is built again on the new head. Processes that keep meeting take turns: see {@link FairScheduler}.
+ * </ol>
+ *
+ * Retries are bounded. When they run out, a commit throws ContentionException or StoreUnavailableException if nothing
+ * landed, and UnknownCommitException, with the transaction's id, if that cannot be known. A batch that fails for
+ * another reason is split, so that a commit that cannot be stored fails alone.
+ */
+public final class Branch {
+
+    private final Repository repository;
+    private final KvStore store;
+    private final String name;
+    private final String ref;
+    private final HeadReader headReader;
+    private final SharedRead sharedRead = new SharedRead(this::readHead, SharedRead.PATIENCE_NANOS);
+    private final Drafter drafter;
+    private final GroupCommit groupCommit;
+    private final FairScheduler scheduler;
+    private final Publisher publisher;
+    private final CommitReports reports;
+    private final CommitFollower follower;
+    private final Supplier<DeadlineGuard> deadlines;
+    private final Hooks hooks;
+    private final Checks checks;
+    private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
+
+    /**
+     * Opens a branch at its head in the store.
+     *
+     * @param value the value of its ref, which was just read
+     * @throws RevisionNotFoundException if the branch does not exist any more
+     */
+    Branch(
+            Repository repository,
+            String name,
+            byte[] value,
+            CommitFollower follower,
+            Supplier<DeadlineGuard> deadlines) {
+        this.deadlines = deadlines;
+        this.follower = follower;
+        this.repository = repository;
+        this.store = repository.store();
+        this.name = name;
+        this.ref = HeadRef.PREFIX + name;
+        this.headReader = new HeadReader(repository, name);
+        this.drafter = new Drafter(repository, name, this::head, this::limited);
+        this.groupCommit = new GroupCommit(
+                name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
+        this.scheduler = new FairScheduler(repository, name, groupCommit, headReader, this::refresh);
+        this.publisher = new Publisher(repository, name, headReader, groupCommit, scheduler, listeners, follower);
+        this.reports = new CommitReports(name, repository.settings().observer());
+        this.checks = repository.checks();
+        this.hooks = new Hooks(
+                repository.settings().hookTimeout(), repository.settings().observer(), this::limited);
+        listeners.add(new LostCommitCheck(name, groupCommit::head, repository::wentBack));
+    }
+
+    /** Returns the name of the branch. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the hooks that this process registered on the branch. */
+    public Hooks hooks() {
+        return hooks;
+    }
+
+    /** Returns whether commits have checks to pass. */
+    boolean hasChecks() {
+        return !checks.isEmpty();
+    }
+
+    /** Returns the newest head that this process knows, without asking the store. */
+    public BranchHead head() {
+        return groupCommit.head();
+    }
+
+    /** Returns the tree of a head, which may be that of a draft, with the types of a context. */
+    public Tree treeOf(BranchHead head, TreeContext context) {
+        return head.tree().in(context, head().tree());
+    }
+
+    /** Returns the commits that drafts may be based on and that are not in the store yet. */
+    public Map<BlobId, CommitObject> unpublished() {
+        Map<BlobId, CommitObject> commits = new HashMap<>();
+        unpublishedHeads().forEach((id, head) -> commits.put(id, head.commit()));
+        return commits;
+    }
+
+    /** Returns the same commits with their trees. */
+    public Map<BlobId, BranchHead> unpublishedHeads() {
+        return groupCommit.unpublished();
+    }
+
+    /**
+     * Reads the head from the store. Concurrent callers share a read, but never one that began before their call.
+     *
+     * @return the newest known head, which may be newer than the one that was read
+     * @throws RevisionNotFoundException if the branch was deleted
+     */
+    public BranchHead refresh() {
+        sharedRead.run();
+        return head();
+    }
+
+    private void readHead() {
+        long version = groupCommit.headVersion();
+        BranchHead known = head();
+        if (groupCommit.adopt(headReader.readKnowing(groupCommit::headWith), version) != known) {
+            notifyMoved();
+        }
+    }
+
+    /**
+     * Reads the head from the store as {@link #refresh} does, unless this process is publishing a commit: that will
+     * show the newest head anyway.
+     *
+     * @return whether the store was asked
+     */
+    public boolean follow() {
+        if (groupCommit.isPublishing()) {
+            return false;
+        }
+        refresh();
+        return true;
+    }
+
+    /** Registers a listener, which is called in the thread that sees the branch move. */
+    public Registration onMoved(BranchListener listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /**
+     * Registers a callback for the store's hints that the branch may have moved. It runs in a thread of the store. A
+     * store may never send a hint.
+     */
+    public Registration onHinted(Runnable callback) {
+        return store.watchRefs(ref, hint -> {
+            if (hint.equals(ref)) {
+                callback.run();
+            }
+        })::close;
+    }
+
+    private void notifyMoved() {
+        listeners.forEach(BranchListener::moved);
+    }
+
+    /**
+     * Runs user code in this thread. If that happens within {@link CommitAttempt#onto} and exceeds the limit, other
+     * commits may go ahead, and this one cannot land any more.
+     *
+     * @return whether the code finished within the limit; if not, the attempt must refuse the head
+     */
+    public boolean limited(Duration limit, Runnable code) {
+        return groupCommit.limited(limit.toNanos(), code);
+    }
+
+    /**
+     * Commits to the branch. The steps are those in the class comment.
+     *
+     * @param info the author, the message and the transaction of the commit
+     * @param attempt makes the change; it runs again on each newer head
+     * @return the draft that landed, which does not move the branch when nothing changes
+     */
+    public Draft commit(CommitInfo info, CommitAttempt attempt) {
+        checks.refuseInCheck();
+        return info.deadline() == null
+                ? run(info, attempt)
+                : deadlines.get().commit(this, info, attempt, recorded -> run(info, recorded));
+    }
+
+    private Draft run(CommitInfo info, CommitAttempt attempt) {
+        PendingCommit pending = groupCommit.enter(info, attempt);
+        try {
+            while (true) {
+                // Wait until there is something for this thread to do. A commit that loses the head to another writer
+                // is drafted and published again.
+                switch (groupCommit.next(pending)) {
+                    // Step 1: build the draft on the newest head.
+                    case DRAFT -> draft(pending);
+                    // Steps 2 and 3: as the leader, publish the waiting drafts of all threads.
+                    case PUBLISH -> {
+                        publisher.publish(pending, groupCommit.batch());
+                        notifyMoved();
+                    }
+                    // This commit has landed, was refused, or has failed.
+                    case RETURN -> {
+                        reports.ended(pending);
+                        Draft landed = pending.outcome();
+                        follower.returning(landed, scheduler.isQueued());
+                        return landed;
+                    }
+                }
+            }
+        } finally {
+            // The interrupt was held back, so that it could not disturb a publish for other threads.
+            if (pending.interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Returns the result that an update of a head would have at the gate. Nothing is written. */
+    ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
+        return drafter.preview(
+                head, info, info.deadline() == null ? update : deadlines.get().admit(this, info, head, update));
+    }
+
+    /** Returns the deadlines of the tree's commits. */
+    public DeadlineGuard deadlines() {
+        return deadlines.get();
+    }
+
+    /** Returns an update after the guard of its commit has let it pass, if there is one. */
+    BranchUpdate judged(BranchHead head, CommitInfo info, BranchUpdate update) {
+        Guard guard = info.guard();
+        if (guard == null) {
+            return update;
+        }
+        CommitObject merged = update.secondParent();
+        if (merged != null && info.deadline() == null) {
+            // A merge that confirms a waiting one changes nothing itself, but makes that one's change last.
+            for (CommitObject waiting : deadlines.get().waitingMerges(this, head, merged)) {
+                Tree after = repository.tree(waiting);
+                guard.judgeCommit(
+                        repository.ancestor(
+                                Objects.requireNonNull(repository.commits().parent(waiting)), after),
+                        after,
+                        false);
+            }
+        }
+        return drafter.judged(head, guard, update);
+    }
+
+    /** Returns the id of the change that a draft makes, for its announcer. */
+    public ChangeId changeId(Draft draft, CommitInfo info) {
+        return drafter.changeId(draft, info);
+    }
+
+    /**
+     * Encrypts the secrets of an edit while no other commit has to wait, and no time limit runs. The commit with the same
+     * info then finds their texts made.
+     */
+    public void sealAhead(CommitInfo info, CommitAttempt edit) {
+        ahead(head -> sealer(head.commit().schema(), info.sealing()) == null ? null : edit.onto(head));
+    }
+
+    /** Encrypts as {@link #sealAhead} does, for an upgrade of the schema that marks fields or changes the key. */
+    public void sealUpgradeAhead(CommitInfo info) {
+        ahead(head -> drafter.settledTree(head, info, new BranchUpdate.Upgrade(head.tree())));
+    }
+
+    private void ahead(Function<BranchHead, @Nullable Object> work) {
+        try {
+            Object unused = work.apply(head());
+        } catch (ConfigException | StoreUnavailableException e) {
+            // the commit tries again: it may have a newer head, and the store may answer
+        }
+    }
+
+    /** Builds the draft of a commit and passes it to the queue. */
+    private void draft(PendingCommit pending) {
+        long began = SystemCalls.nanoTime();
+        Draft draft;
+        try {
+            draft = drafter.draft(Objects.requireNonNull(pending.base), pending);
+        } catch (Throwable e) { // also a checked exception, which code in other languages may throw
+            groupCommit.draftFailed(pending, e);
+            return;
+        }
+        scheduler.drafted(SystemCalls.nanoTime() - began);
+        groupCommit.drafted(pending, draft);
+    }
+
+    /** Returns the filter that seals the edits of a commit, given the schema of its parent; null if there are no secrets. */
+    @Nullable
+    EditSealer sealer(BlobId schema, Sealing sealing) {
+        return repository.sealer(schema, sealing);
+    }
+}

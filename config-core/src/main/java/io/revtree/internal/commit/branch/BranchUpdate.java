@@ -1,0 +1,103 @@
+package io.revtree.internal.commit.branch;
+
+import io.revtree.internal.check.gate.Findings;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.store.BlobId;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The update that a commit applies to a branch: a new commit, another schema, a merge or a fast-forward. */
+public sealed interface BranchUpdate {
+
+    /** Returns the tree that the branch will have. */
+    Tree tree();
+
+    /** Returns the schema that a merge or a fast-forward brings; else that of the head, which is given. */
+    default BlobId schemaOr(BlobId head) {
+        if (this instanceof Merge merge) {
+            return Objects.requireNonNullElse(merge.schema, merge.merged.schema());
+        }
+        return this instanceof FastForward forward ? forward.to.schema() : head;
+    }
+
+    /** Returns the commit that a merge or a fast-forward brings; null for other updates. */
+    default @Nullable CommitObject secondParent() {
+        if (this instanceof Settlement settlement) {
+            return settlement.merged;
+        }
+        if (this instanceof Merge merge) {
+            return merge.merged;
+        }
+        return this instanceof FastForward forward ? forward.to : null;
+    }
+
+    /** Returns the same update with another tree. A fast-forward becomes a merge, since its commit has its own tree. */
+    default BranchUpdate with(Tree other) {
+        if (this instanceof Merge merge) {
+            return new Merge(other, merge.merged, merge.schema, merge.catchesUp);
+        }
+        if (this instanceof Settlement settlement) {
+            return new Settlement(other, settlement.merged, settlement.body);
+        }
+        if (this instanceof Restart) {
+            return new Restart(other);
+        }
+        if (this instanceof Upgrade) {
+            return new Upgrade(other);
+        }
+        return this instanceof FastForward forward ? new Merge(other, forward.to, null, false) : new Change(other);
+    }
+
+    /**
+     * New commit on the head. None is made if the tree equals that of the head.
+     *
+     * @param tree the tree of the commit
+     */
+    record Change(Tree tree) implements BranchUpdate {}
+
+    /**
+     * New commit without a parent, which makes all history of a side branch garbage. None is made if the tree equals
+     * that of the head.
+     *
+     * @param tree the tree of the commit
+     */
+    record Restart(Tree tree) implements BranchUpdate {}
+
+    /**
+     * New commit that replaces the schema of the branch by that of the program. None is made if schema and tree equal
+     * those of the head.
+     *
+     * @param tree the tree of the commit
+     */
+    record Upgrade(Tree tree) implements BranchUpdate {}
+
+    /**
+     * New commit with two parents, the head and another commit. It is made even if the tree equals that of a parent.
+     *
+     * @param tree the tree of the commit
+     * @param merged the second parent
+     * @param schema the schema of the commit; null if the second parent descends from the head
+     * @param catchesUp whether it is a {@link CatchUp}
+     */
+    record Merge(Tree tree, CommitObject merged, @Nullable BlobId schema, boolean catchesUp) implements BranchUpdate {}
+
+    /**
+     * Fast-forward to an existing commit that has the head among its first-parent ancestors.
+     *
+     * @param tree the tree of the existing commit
+     * @param to the existing commit
+     */
+    record FastForward(Tree tree, CommitObject to) implements BranchUpdate {}
+
+    /**
+     * New commit that ends a deadline: the way back, or the merge commit of a confirmation. It keeps the schema, is made even if the tree
+     * equals that of the head, and no violation stops it.
+     *
+     * @param merged the second parent; null for none
+     * @param body returns the rest of the message, given the violations
+     */
+    record Settlement(Tree tree, @Nullable CommitObject merged, Function<Findings, String> body)
+            implements BranchUpdate {}
+}

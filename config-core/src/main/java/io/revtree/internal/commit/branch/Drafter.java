@@ -1,0 +1,289 @@
+package io.revtree.internal.commit.branch;
+
+import io.revtree.ChangeId;
+import io.revtree.ConfigPreview;
+import io.revtree.Violation;
+import io.revtree.internal.check.gate.Candidate;
+import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.gate.Gate;
+import io.revtree.internal.check.gate.SecretCheck;
+import io.revtree.internal.check.hooks.TimeLimit;
+import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.SkipChain;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.Guard;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.object.ObjectBatch;
+import io.revtree.internal.util.thread.Retries;
+import io.revtree.store.BlobId;
+import io.revtree.store.StoreUnavailableException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds drafts: the tree, the objects and the commit that a {@link CommitAttempt} makes of a head. Every draft and
+ * every preview passes the {@link Gate} here. Thread-safe.
+ */
+final class Drafter {
+
+    /** Maximum number of attempts when the store does not answer. A commit does not wait for an outage to end. */
+    static final int UNAVAILABLE_MAX = 6;
+
+    private final Repository repository;
+    private final String branch;
+    private final Supplier<BranchHead> landed;
+    private final Gate gate;
+
+    /**
+     * The state that an update gives the branch.
+     *
+     * @param tree sealed, with the types for the schema
+     * @param moves false if it is the state of the head, and no commit is needed
+     * @param ofSecrets the violations that sealing has found
+     */
+    private record Settled(Tree tree, BlobId schema, boolean moves, List<Violation> ofSecrets) {}
+
+    /**
+     * @param landed returns the newest head that is known to be in the store
+     * @param timeLimit runs checks within a commit
+     */
+    Drafter(Repository repository, String branch, Supplier<BranchHead> landed, TimeLimit timeLimit) {
+        this.repository = repository;
+        this.branch = branch;
+        this.landed = landed;
+        this.gate = repository.newGate(timeLimit, () -> landed.get().tree());
+    }
+
+    /**
+     * Builds the draft of a commit on a head. If the attempt or the gate refuses, the draft says so: a refusal is only
+     * final once the drafts below it have landed, so it is queued like a commit.
+     *
+     * @throws StoreUnavailableException if the store did not answer in several tries
+     */
+    Draft draft(BranchHead base, PendingCommit pending) {
+        Retries retries = new Retries(UNAVAILABLE_MAX);
+        StoreUnavailableException unavailable = null;
+        // A commit has a fault already if its user code waited so long for the store that others went ahead.
+        while (pending.fault() == null && retries.next()) {
+            try {
+                return draft(base, pending.info, pending.attempt.onto(base));
+            } catch (StoreUnavailableException e) {
+                unavailable = e;
+            } catch (RuntimeException refusal) { // functions of the user throw what they like
+                return Draft.refused(base, refusal);
+            }
+        }
+        throw Objects.requireNonNull(unavailable);
+    }
+
+    /** Returns the result that an update of a head would have at the gate. */
+    ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
+        return repository.reading(
+                base.commit(), () -> gate.preview(candidate(base, info, settle(base, info, allowed(base, wanted)))));
+    }
+
+    /**
+     * Returns an update after its guard has let it pass. A fast-forward becomes a merge, since listeners would get each unjudged
+     * commit on its way.
+     */
+    BranchUpdate judged(BranchHead base, Guard guard, BranchUpdate update) {
+        BlobId own = base.commit().schema();
+        BlobId brought =
+                update instanceof BranchUpdate.Upgrade ? repository.schemas().upgraded(own) : update.schemaOr(own);
+        // Any commit of a program stores the additions of its schema, which the author has not asked for.
+        boolean changesSchema =
+                !brought.equals(own) && !brought.equals(repository.schemas().next(own));
+
+        // The stored schema can have children that the program's lacks, and that a merge changes.
+        Tree after = update.tree().seal();
+        TreeContext stored = repository.storedContext(brought);
+        TreeContext types =
+                stored == after.context() || after.context().rootType().covers(stored.rootType())
+                        ? after.context()
+                        : stored;
+        Tree known = landed.get().tree();
+        Tree was = base.tree().in(types, known);
+        Tree now = after.in(types, known);
+        CommitObject merged = update.secondParent();
+        CatchUp catchUp = merged == null
+                ? null
+                : CatchUp.of(repository, guard.upstream().get(), landed.get().commit(), merged);
+        if (merged == null || catchUp == null) {
+            guard.judgeCommit(was, now, changesSchema);
+            return update.with(after);
+        }
+        guard.judge().judge(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
+        return new BranchUpdate.Merge(
+                after, merged, update instanceof BranchUpdate.Merge merge ? merge.schema() : null, true);
+    }
+
+    /** Returns the id of the change that a draft makes. */
+    ChangeId changeId(Draft draft, CommitInfo info) {
+        BranchHead next = draft.next();
+        return gate.changeId(candidate(
+                draft.base(), info, new Settled(next.tree(), next.commit().schema(), true, List.of())));
+    }
+
+    /** Returns the tree that an update of a head would store. */
+    Tree settledTree(BranchHead base, CommitInfo info, BranchUpdate update) {
+        return settle(base, info, update).tree();
+    }
+
+    private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
+        BranchUpdate update = allowed(base, wanted);
+        Settled next = settle(base, info, update);
+        if (update instanceof BranchUpdate.Settlement settlement) {
+            String body = settlement.body().apply(gate.findings(candidate(base, info, next)));
+            return commit(base, info.saying(info.message() + body), next, settlement.merged());
+        }
+        if (!gate.isOpenTo(info, next.schema()) || !next.ofSecrets().isEmpty()) {
+            gate.pass(candidate(base, info, next));
+        }
+        if (!next.moves()) {
+            return Draft.unchanged(base);
+        }
+        if (update instanceof BranchUpdate.Restart) {
+            return restart(base, info, next);
+        }
+        return update instanceof BranchUpdate.FastForward forward
+                ? fastForward(base, forward)
+                : commit(base, info, next, update.secondParent());
+    }
+
+    /** Makes a merge of a fast-forward if there are rules or checks: listeners would get each unchecked commit on its way. */
+    private BranchUpdate allowed(BranchHead base, BranchUpdate update) {
+        return update instanceof BranchUpdate.FastForward forward
+                        && (repository.checks().holdFor(base.commit().schema())
+                                || repository.checks().holdFor(forward.to().schema()))
+                ? update.with(update.tree())
+                : update;
+    }
+
+    /** Settles the bytes and hashes of the tree, and the schema that goes with it. */
+    private Settled settle(BranchHead base, CommitInfo info, BranchUpdate update) {
+        CommitObject parent = base.commit();
+        if (update instanceof BranchUpdate.FastForward forward) {
+            repository.checkFormatForNew(forward.to().schema());
+            return new Settled(
+                    forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()), List.of());
+        }
+        Tree tree = update.tree().seal();
+        BlobId schema;
+        if (update instanceof BranchUpdate.Merge merge) {
+            schema = Objects.requireNonNullElseGet(
+                    merge.schema(),
+                    () -> repository.schemas().next(merge.merged().schema()));
+        } else if (update instanceof BranchUpdate.Settlement) {
+            schema = repository.schemas().next(parent.schema());
+        } else {
+            BlobId upgraded = update instanceof BranchUpdate.Upgrade
+                    ? repository.schemas().upgraded(parent.schema())
+                    : parent.schema();
+            if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
+                return new Settled(base.tree(), upgraded, false, List.of());
+            }
+            schema = repository.schemas().next(upgraded);
+        }
+        if (!schema.equals(parent.schema())) {
+            repository.checkFormatForNew(schema);
+            tree = tree.in(repository.context(schema), landed.get().tree());
+        }
+        TreeSecrets secrets = repository.secrets().of(schema);
+        if (secrets == null) {
+            return new Settled(tree, schema, true, List.of());
+        }
+        info.sealing()
+                .noteSource(
+                        repository.secrets().of(parent.schema()),
+                        base.tree().in(secrets.context(), landed.get().tree()));
+        if (update instanceof BranchUpdate.Merge merge) {
+            repository.noteSource(info.sealing(), merge.merged());
+            if (merge.catchesUp()) {
+                info.sealing().catchUp();
+            }
+        }
+        SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
+                .of(
+                        parent.schema(),
+                        repository.schemas().read(parent.schema()),
+                        base.tree(),
+                        tree,
+                        landed.get().tree());
+        // An old plain value that is restored can turn out to be the secret that the head has.
+        boolean moves = update instanceof BranchUpdate.Merge
+                || update instanceof BranchUpdate.Settlement
+                || !schema.equals(parent.schema())
+                || !sealed.tree().id().equals(base.tree().id());
+        return new Settled(sealed.tree(), schema, moves, sealed.violations());
+    }
+
+    private Candidate candidate(BranchHead base, CommitInfo info, Settled next) {
+        Tree before = base.tree().in(next.tree().context(), landed.get().tree());
+        return new Candidate(
+                branch,
+                info,
+                before,
+                next.tree(),
+                base.commit().schema(),
+                next.schema(),
+                repository.schemas().read(next.schema()).secretFields(),
+                next.moves(),
+                next.ofSecrets());
+    }
+
+    /** Returns the schema if it is a new one, and the objects of the tree that the base does not have. */
+    private ObjectBatch newObjects(BranchHead base, Settled next) {
+        Tree tree = next.tree();
+        ObjectBatch batch = repository.newBatch();
+        if (!next.schema().equals(base.commit().schema())) {
+            repository.schemas().collect(next.schema(), batch);
+        }
+        boolean isSameContext = base.tree().context() == tree.context();
+        tree.collectNew(isSameContext ? base.tree() : landed.get().tree().in(tree.context()), batch);
+        return batch;
+    }
+
+    private Draft restart(BranchHead base, CommitInfo info, Settled next) {
+        ObjectBatch batch = newObjects(base, next);
+        CommitObject first =
+                CommitObject.write(next.tree().id(), next.schema(), List.of(), 0, repository.now(), info, null, batch);
+        HeadRef head = base.ref().rebornAt(first);
+        return new Draft(
+                base, new BranchHead(head.value(), head, first, next.tree(), SkipChain.of(first)), batch, false, null);
+    }
+
+    /** @param merged the second parent; null for none */
+    private Draft commit(BranchHead base, CommitInfo info, Settled next, @Nullable CommitObject merged) {
+        CommitObject parent = base.commit();
+        Tree tree = next.tree();
+        ObjectBatch batch = newObjects(base, next);
+        // Write the commit object. It is strictly newer than a second parent, so that times order all ancestors.
+        long time = Math.max(repository.now(), parent.time());
+        SkipChain skipTarget = base.skipChain().targetOfChild(repository.commits());
+        CommitObject commit = CommitObject.write(
+                tree.id(),
+                next.schema(),
+                merged == null ? List.of(parent.id()) : List.of(parent.id(), merged.id()),
+                parent.sequence() + 1,
+                merged == null ? time : Math.max(time, merged.time() + 1),
+                info,
+                skipTarget.pointer(),
+                batch);
+        // This is the head that the branch gets when the draft lands.
+        HeadRef head = base.ref().at(commit);
+        return new Draft(
+                base, new BranchHead(head.value(), head, commit, tree, skipTarget.nearer(commit)), batch, false, null);
+    }
+
+    private static Draft fastForward(BranchHead base, BranchUpdate.FastForward forward) {
+        CommitObject to = forward.to();
+        HeadRef head = base.ref().at(to);
+        BranchHead next = new BranchHead(head.value(), head, to, forward.tree(), SkipChain.of(to));
+        return new Draft(base, next, new ObjectBatch(), true, null);
+    }
+}

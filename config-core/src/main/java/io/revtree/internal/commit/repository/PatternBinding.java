@@ -1,0 +1,67 @@
+package io.revtree.internal.commit.repository;
+
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.store.BlobId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Binds patterns to the newest schema that has their names, so that they outlast the renaming of a field. */
+public final class PatternBinding {
+
+    private PatternBinding() {}
+
+    /**
+     * Returns the nodes that patterns match.
+     *
+     * @param tree the tree of the commit
+     * @throws io.revtree.ConfigException if a pattern fits neither the tree nor the schema of a kept first parent
+     */
+    public static NodeSet of(Repository repository, CommitObject commit, Tree tree, Collection<String> patterns) {
+        Map<NodeType, List<PathPattern>> bySchema = new HashMap<>();
+        for (String text : patterns) {
+            PathPattern pattern = PathPattern.parse(text);
+            bySchema.computeIfAbsent(rootFor(pattern, repository, commit, tree), root -> new ArrayList<>())
+                    .add(pattern);
+        }
+        return NodeSet.union(bySchema.entrySet().stream()
+                .map(each -> NodeSet.of(each.getKey(), each.getValue()))
+                .toList());
+    }
+
+    private static NodeType rootFor(PathPattern pattern, Repository repository, CommitObject commit, Tree tree) {
+        try {
+            tree.check(pattern);
+            return tree.context().rootType();
+        } catch (NodeNotFoundException e) {
+            for (CommitObject at = commit; at != null; ) {
+                BlobId schema = at.schema();
+                NodeType root = repository.storedContext(schema).rootType();
+                if (fits(pattern, root)) {
+                    return root;
+                }
+                at = repository
+                        .commits()
+                        .newestKept(at, older -> !older.schema().equals(schema));
+            }
+            throw e;
+        }
+    }
+
+    private static boolean fits(PathPattern pattern, NodeType root) {
+        try {
+            var unused = Tree.types(root, pattern);
+            return true;
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.revtree.internal.commit.repository;
+
+import io.revtree.ConfigPath;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.tree.node.HiddenChildren;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeContext;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The edit that restores a place to its state in a commit. Inside a container without keys it reads the commits since
+ * then, which show whether a position still belongs to the same element.
+ */
+public final class RestoreEdit {
+
+    private RestoreEdit() {}
+
+    /**
+     * Returns the edit.
+     *
+     * @param from the commit to restore from
+     * @param newest the newest known commit of the trees that will be edited
+     * @param context the context of these trees, whose schema the path follows
+     */
+    public static UnaryOperator<Tree> of(
+            Repository repository, ConfigPath path, CommitObject from, CommitObject newest, TreeContext context) {
+        Tree source = repository.tree(from);
+        Tree then = source.in(context);
+        ConfigPath list = then.outermostList(path);
+        List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest, then);
+        if (source == then) {
+            return tree -> tree.restore(path, then, between);
+        }
+        // The check needs the state before, which an edit in place would overwrite.
+        return tree -> HiddenChildren.refuse(tree, tree.shared().restore(path, then, between), source.context());
+    }
+
+    /** Returns the states of a container after a commit, oldest first; none if it is not in the log of the newest. */
+    private static List<Tree> statesSince(
+            Repository repository, ConfigPath list, CommitObject from, CommitObject newest, Tree typed) {
+        Commits commits = repository.commits();
+        if (!commits.isFirstParentAncestor(from, newest)) {
+            return List.of();
+        }
+        Stream<CommitObject> log = Commits.stream(commits.firstParents(newest, from.sequence(), 1))
+                .takeWhile(commit -> commit.sequence() > from.sequence());
+        List<Tree> states = new ArrayList<>();
+        ChangeSieve.of(log, commit -> typed.context(), (before, after) -> before.isSameAt(list, after))
+                .forEach(commit -> {
+                    Tree tree = repository.ancestor(commit, typed);
+                    if (states.isEmpty() || !tree.isSameAt(list, states.get(states.size() - 1))) {
+                        states.add(tree);
+                    }
+                });
+        Collections.reverse(states);
+        return states;
+    }
+}

@@ -1,0 +1,335 @@
+package io.revtree.internal.commit.repository;
+
+import static io.revtree.internal.proto.schema.CombinedSchemas.withAnyTypesOf;
+import static io.revtree.internal.proto.schema.CombinedSchemas.withMergedOptions;
+import static io.revtree.internal.proto.schema.CombinedSchemas.withOptionsOf;
+import static io.revtree.internal.proto.schema.CombinedSchemas.withSecretHoldersOf;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.SchemaMismatchException;
+import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.proto.schema.CombinedSchemas;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.schema.SchemaBody;
+import io.revtree.internal.proto.schema.SecretComparison;
+import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.object.ObjectBatch;
+import io.revtree.internal.tree.object.ObjectKind;
+import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.object.StoredObject;
+import io.revtree.store.BlobId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. So a program
+ * with an older schema never replaces a newer one, and programs whose schemas differ only in names do not keep
+ * replacing each other's. A program that was opened by the stored schema brings none to its commits.
+ *
+ * <p>The owner's options, such as deep merges, rules and secrets, stay as the head has them, unless the commit is an upgrade of the schema
+ * or a merge. Thread-safe.
+ */
+public final class Schemas {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.repository.Schemas");
+
+    private final ObjectReader reader;
+    private final TreeSchema program;
+    private final StoredObject stored;
+    private final boolean isOwn;
+    private final SchemaCache cache;
+    private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
+    private final Set<BlobId> withSameNumbers = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    /** Schemas that were combined from two others. They may not be in the store yet. */
+    private final ConcurrentMap<BlobId, StoredObject> combined = new ConcurrentHashMap<>();
+
+    /**
+     * Starts with the schema of the program.
+     *
+     * @param program the schema
+     * @param stored its object, which may not be in the store yet
+     * @param isOwn false if the program has no schema, and this is the one that the tree had when it was opened
+     */
+    Schemas(ObjectReader reader, TreeSchema program, StoredObject stored, boolean isOwn) {
+        this.isOwn = isOwn;
+        this.cache = new SchemaCache(isOwn ? null : program);
+        this.reader = reader;
+        this.program = program;
+        this.stored = stored;
+    }
+
+    /** Encodes a schema as an object. */
+    static StoredObject encode(TreeSchema schema) {
+        return StoredObject.encode(ObjectKind.SCHEMA, List.of(), schema.storedBody());
+    }
+
+    /** Decodes a schema from its object. */
+    public static TreeSchema decode(StoredObject object) {
+        return TreeSchema.ofStored(body(object));
+    }
+
+    /** Returns whether the object of a schema names required features, without compiling the schema. */
+    static boolean needsVersionTwo(StoredObject object) {
+        return !SchemaBody.parse(body(object)).required().isEmpty();
+    }
+
+    private static byte[] body(StoredObject object) {
+        return Arrays.copyOfRange(object.body(), object.bodyFrom(), object.bodyTo());
+    }
+
+    /**
+     * Returns the schema that a commit links if its parent links {@code head}.
+     *
+     * @throws SchemaMismatchException if the program's schema contradicts that one, with all differences
+     */
+    public BlobId next(BlobId head) {
+        BlobId linked = readable(head);
+        if (!linked.equals(head) && !withSameNumbers.contains(head)) {
+            read(linked).checkKeepsNumbersOf(read(head));
+            withSameNumbers.add(head);
+        }
+        return linked;
+    }
+
+    /**
+     * Checks that the program can read and merge a commit that links a schema. The program may have reused names of that schema.
+     *
+     * @throws SchemaMismatchException if the program's schema contradicts that one
+     */
+    public void checkReadable(BlobId schema) {
+        BlobId unused = readable(schema);
+    }
+
+    private BlobId readable(BlobId schema) {
+        return isOwn ? withProgram(schema) : schema;
+    }
+
+    /**
+     * Returns the schema whose ways to merge hold for a commit on a head that links {@code head}. They are the tree's,
+     * whatever the program was compiled with.
+     */
+    public TreeSchema effective(BlobId head) {
+        return read(next(head));
+    }
+
+    /** Returns the schema with which the tree was opened. */
+    TreeSchema program() {
+        return program;
+    }
+
+    /** Returns whether this is the schema with which the tree was opened. */
+    boolean isProgram(BlobId schema) {
+        return schema.equals(stored.id());
+    }
+
+    private BlobId withProgram(BlobId head) {
+        if (head.equals(stored.id())) {
+            return head;
+        }
+        BlobId known = next.get(head);
+        if (known == null) {
+            known = compare(head);
+            warnOfPlainFields(known);
+            next.put(head, known);
+        }
+        return known;
+    }
+
+    private BlobId compare(BlobId head) {
+        TreeSchema theirs = read(head);
+        List<String> differences = TreeSchema.differences(theirs, program);
+        if (!differences.isEmpty()) {
+            throw new SchemaMismatchException(
+                    "the program's schema contradicts that of the tree: " + String.join("; ", differences));
+        }
+        SecretComparison.checkExtensions(program, theirs);
+        if (!program.replaces(theirs)) {
+            TreeSchema known = withAnyTypesOf(theirs, program);
+            TreeSchema kept = withSecretHoldersOf(known, program, theirs.hasSecrets());
+            List<String> unsealable = SecretComparison.unsealable(program, kept);
+            if (unsealable.isEmpty()) {
+                return idOf(withOptionsOf(kept, theirs), theirs, head);
+            }
+            // Only the program's own types can seal all that it writes.
+            if (!program.extendsOrEquals(theirs)) {
+                throw new SchemaMismatchException("the tree's schema lacks " + String.join(", ", unsealable)
+                        + ", which can hold secrets, and the program's lacks " + program.lacks(theirs)
+                        + "; store a schema that has both first, with revtree schema --schema FILE");
+            }
+        }
+        return idOf(withOptionsOf(withAnyTypesOf(program, theirs), theirs), program, stored.id());
+    }
+
+    /** Warns once if the program marks fields as secrets that a schema of the tree does not. */
+    private void warnOfPlainFields(BlobId linked) {
+        List<String> plain = program.hasSecrets()
+                ? SecretComparison.changes(read(linked), program).marked()
+                : List.of();
+        if (!plain.isEmpty() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "The program marks fields as secrets that the tree stores in plain text. To seal them, call"
+                            + " upgradeSchema, or run: revtree schema --secret {}{}",
+                    String.join(" --secret ", plain),
+                    read(linked).sealingKey() == null ? " --seal-with FILE (revtree keygen FILE makes a key)" : "");
+        }
+    }
+
+    /** Returns the id of a schema that was made from another one, whose id is known. */
+    private BlobId idOf(TreeSchema made, TreeSchema from, BlobId id) {
+        if (made == from) {
+            return id;
+        }
+        StoredObject object = encode(made);
+        combined.put(object.id(), object);
+        return object.id();
+    }
+
+    /**
+     * Returns the schema that a commit links if it replaces the schema {@code head} by the program's, which may differ
+     * in names alone.
+     *
+     * @throws SchemaMismatchException if the program's schema contradicts that one or lacks something that it has
+     */
+    public BlobId upgraded(BlobId head) {
+        if (head.equals(stored.id())) {
+            return head;
+        }
+        TreeSchema theirs = read(head);
+        program.checkReplaces(theirs);
+        return idOf(CombinedSchemas.upgraded(theirs, program), program, stored.id());
+    }
+
+    /**
+     * Returns the type of the root in the schema that a commit on {@code head} links; null if that is the program's
+     * schema.
+     *
+     * @throws SchemaMismatchException if the program's schema contradicts that of the head
+     */
+    @Nullable
+    NodeType beyondProgram(BlobId head) {
+        BlobId linked = readable(head);
+        return linked.equals(stored.id()) ? null : read(linked).root();
+    }
+
+    /**
+     * Returns the schema that a merge links if its parents link these two: one that has everything that both have,
+     * and the changes that each has made since the merge base.
+     *
+     * @param bases the schemas of the merge bases, the newest first
+     * @throws SchemaMismatchException if neither the program's schema nor one of the two has, or if the two changed
+     *     one of the owner's options differently
+     */
+    public BlobId merged(List<BlobId> bases, BlobId ours, BlobId theirs) {
+        BlobId merged = combine(bases, ours, theirs);
+        if (!merged.equals(ours)) {
+            read(merged).checkKeepsNumbersOf(read(ours), read(bases.get(0)), read(theirs));
+        }
+        if (!merged.equals(theirs)) {
+            read(merged).checkKeepsNumbersOf(read(theirs), read(bases.get(0)), read(ours));
+        }
+        return merged;
+    }
+
+    private BlobId combine(List<BlobId> bases, BlobId ours, BlobId theirs) {
+        boolean needsProgram = isOwn || !isOrdered(ours, theirs);
+        BlobId one = needsProgram ? withProgram(ours) : ours;
+        BlobId other = needsProgram ? withProgram(theirs) : theirs;
+        if (one.equals(other)) {
+            return one;
+        }
+        TreeSchema mine = read(one);
+        TreeSchema their = read(other);
+        List<String> differences = TreeSchema.differences(mine, their);
+        if (!differences.isEmpty()) {
+            throw new SchemaMismatchException(
+                    "the schemas of the two sides contradict each other: " + String.join("; ", differences));
+        }
+        boolean canBeMine = mine.extendsOrEquals(their);
+        boolean canBeTheirs = their.extendsOrEquals(mine);
+        if (canBeMine || canBeTheirs) {
+            BlobId base = bases.get(0);
+            UnaryOperator<TreeSchema> withOptions = types ->
+                    withMergedOptions(types, bases.stream().map(this::read).toList(), read(ours), read(theirs));
+            String mineMisses = canBeMine ? mine.misses(read(theirs), read(base)) : null;
+            String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
+            boolean hasNewerRules = their.hasRules() && ours.equals(base);
+            if ("".equals(theirsMisses) && (their.replaces(mine) || hasNewerRules || !"".equals(mineMisses))) {
+                return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
+            }
+            if ("".equals(mineMisses)) {
+                return idOf(withOptions.apply(withAnyTypesOf(mine, their)), mine, one);
+            }
+            throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
+                    + (canBeMine ? "theirs: " + mineMisses : "ours: " + theirsMisses)
+                    + "; give one branch a schema with the changes of both first, with revtree schema --schema FILE."
+                    + " Two new fields with one number cannot be merged");
+        }
+        throw new SchemaMismatchException("each of the two schemas has what the other one lacks: ours "
+                + their.lacks(mine) + ", theirs " + mine.lacks(their)
+                + "; merge with a program whose schema has both, or store such a schema first, with revtree schema"
+                + " --schema FILE");
+    }
+
+    /** Returns whether one of two schemas has all that the other has. */
+    private boolean isOrdered(BlobId one, BlobId other) {
+        return one.equals(other)
+                || read(one).extendsOrEquals(read(other))
+                || read(other).extendsOrEquals(read(one));
+    }
+
+    /** Returns two schemas that commits link, which are read when they are needed. */
+    public SchemaPair pair(BlobId before, BlobId after) {
+        return new SchemaPair(this::read, before, after);
+    }
+
+    /** Returns the schema that a commit links. It may not be in any store yet. */
+    public TreeSchema read(BlobId id) {
+        if (id.equals(stored.id())) {
+            return program;
+        }
+        return cache.get(id, () -> {
+            StoredObject known = combined.get(id);
+            TreeSchema schema = decode(known != null ? known : reader.read(id, ObjectKind.SCHEMA));
+            if (isOwn) {
+                schema.rememberNamesOf(program);
+            }
+            return schema;
+        });
+    }
+
+    /**
+     * Returns the stored schema that a message type was read with.
+     *
+     * @param head the schema of the branch; it stands for types that are not those of a stored schema
+     */
+    public TreeSchema declaring(Descriptor type, BlobId head) {
+        TreeSchema found = isOwn ? null : program.declares(type) ? program : cache.declaring(type);
+        return found != null ? found : effective(head);
+    }
+
+    /** Adds the schema of the program to the objects of a first commit, and returns its id. */
+    public BlobId collectProgram(ObjectBatch batch) {
+        stored.addTo(batch);
+        return stored.id();
+    }
+
+    /** Adds a schema to the objects of a commit if this process made it; any other one is in the store already. */
+    public void collect(BlobId schema, ObjectBatch batch) {
+        StoredObject known = combined.get(schema);
+        if (schema.equals(stored.id())) {
+            stored.addTo(batch);
+        } else if (known != null) {
+            known.addTo(batch);
+        }
+    }
+}

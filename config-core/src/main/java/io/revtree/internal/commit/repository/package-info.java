@@ -1,0 +1,8 @@
+/**
+ * An open tree: its settings, schemas, history and refs, and what is read from them, such as logs, blame, patches and
+ * copies. New commits are made in {@code commit}.
+ */
+@NullMarked
+package io.revtree.internal.commit.repository;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package io.revtree.internal.history.index;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.ChangedPlaces;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.store.BlobId;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The places that each commit of a smallest span changed.
+ *
+ * @param commits the ids of the commits, newest first, and that of the parent of the last one
+ * @param places the {@link ChangedPlaces} of each commit
+ */
+record CommitChanges(List<BlobId> commits, List<int[]> places) {
+
+    /**
+     * Finds the changes of a commit and its first-parent ancestors, and stops early at a cut.
+     *
+     * @throws CorruptObjectException if one of the commits is missing or damaged
+     */
+    static CommitChanges of(SpanName span, Repository repository, RecentChanges recent) {
+        CommitChanges changes = new CommitChanges(new ArrayList<>(List.of(span.commit())), new ArrayList<>());
+        BlobId next = span.commit();
+        while (changes.places.size() < span.size()) {
+            RecentChanges.Change change = recent.take(next);
+            if (change == null) {
+                changes.compare(line(repository, next, span.sequence() - span.size()), repository);
+                break;
+            }
+            next = change.parent();
+            changes.commits.add(next);
+            changes.places.add(change.places());
+        }
+        return changes;
+    }
+
+    /** Returns a commit and its own first parents down to a sequence. */
+    private static List<CommitObject> line(Repository repository, BlobId newest, long lowest) {
+        CommitObject at = repository.commits().read(newest);
+        Iterator<CommitObject> walk = repository.commits().firstParents(at, lowest, at.sequence() - lowest);
+        List<CommitObject> line = new ArrayList<>(List.of(walk.next()));
+        while (at.sequence() > lowest && walk.hasNext()) {
+            CommitObject parent = walk.next();
+            if (!parent.id().equals(at.firstParent())) {
+                break;
+            }
+            line.add(parent);
+            at = parent;
+        }
+        return line;
+    }
+
+    /** Adds the changes of all commits of a line but the last, by comparing their trees. */
+    private void compare(List<CommitObject> line, Repository repository) {
+        // The schema of a descendant has all that those before it have.
+        TreeContext context = repository.context(line.get(0).schema());
+        List<Integer> indexes = IntStream.range(0, line.size() - 1).boxed().toList();
+        List<int @Nullable []> found =
+                context.reader().together(indexes, i -> between(context, line.get(i + 1), line.get(i)));
+        for (int i : indexes) {
+            int[] known = found.get(i);
+            commits.add(line.get(i + 1).id());
+            places.add(known != null ? known : alone(context, line.get(i + 1), line.get(i)));
+        }
+    }
+
+    private static int[] alone(TreeContext context, CommitObject parent, CommitObject commit) {
+        try {
+            return between(context, parent, commit);
+        } catch (CorruptObjectException damage) {
+            return new int[] {ChangedPlaces.EVERYTHING};
+        }
+    }
+
+    private static int[] between(TreeContext context, CommitObject parent, CommitObject commit) {
+        return ChangedPlaces.between(Tree.load(context, parent.root(), null), Tree.load(context, commit.root(), null));
+    }
+}

@@ -1,0 +1,91 @@
+package io.revtree.internal.history.log;
+
+import io.revtree.ConfigPath;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.tree.node.ChangeSearch;
+import io.revtree.internal.tree.node.ChangedPlaces;
+import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.Projection;
+import io.revtree.internal.tree.node.SetState;
+import io.revtree.internal.tree.node.Tree;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Log of one path: the commits along first parents whose subtree at the path differs from that of their first parent. A
+ * merge counts as one commit for everything that it brought. Where commits were pruned, the next one after them stands
+ * for them too. For use by one thread.
+ */
+public final class PathLog {
+
+    /** The most places that are looked up in the index for a part of the tree. */
+    private static final int PLACES_MAX = 32;
+
+    private final Repository repository;
+    private final HistoryIndex.Reader index;
+    private final ConfigPath path;
+    private final NodeSet visible;
+
+    /** Creates the log of a node or a container. */
+    public PathLog(Repository repository, HistoryIndex index, ConfigPath path) {
+        this(repository, index, path, NodeSet.ALL);
+    }
+
+    /** Creates the log of the visible nodes at a path and below it. */
+    PathLog(Repository repository, HistoryIndex index, ConfigPath path, NodeSet visible) {
+        this.visible = visible;
+        this.repository = repository;
+        this.index = index.reader();
+        this.path = path;
+    }
+
+    /**
+     * Returns the commits that changed the path, newest first. They are read in batches as the stream asks for them.
+     *
+     * @param newest the commit to start at
+     * @param tree the tree of that commit, or of a descendant
+     * @param since the time of the oldest commit that is wanted, in microseconds since 1970
+     */
+    public Stream<CommitObject> of(CommitObject newest, Tree tree, long since) {
+        SetState state = visible.root(tree).at(path);
+        int[] hashes = (state.isAll() ? List.of(path) : state.places(path, PLACES_MAX))
+                .stream()
+                        .flatMapToInt(place -> IntStream.of(ChangedPlaces.affecting(tree, place, true)))
+                        .distinct()
+                        .toArray();
+        Candidates candidates = new Candidates(repository, index, newest, hashes);
+        return Commits.stream(new PathChanges(
+                repository, candidates, tree, since, state.isAll() ? this::differs : this::differsVisibly));
+    }
+
+    private boolean differsVisibly(Tree after, @Nullable Tree before) {
+        return ChangeSearch.differs(
+                Projection.of(before == null ? after.emptied() : before, visible), Projection.of(after, visible), path);
+    }
+
+    /** Returns those of the commits that created or removed the node, or changed its own fields. */
+    public Stream<CommitObject> ofOwnFields(CommitObject newest, Tree tree) {
+        return Commits.stream(ownChanges(newest, tree));
+    }
+
+    PathChanges ownChanges(CommitObject newest, Tree tree) {
+        Candidates candidates = new Candidates(repository, index, newest, ChangedPlaces.affecting(tree, path, false));
+        return new PathChanges(repository, candidates, tree, Long.MIN_VALUE, this::ownFieldsDiffer);
+    }
+
+    private boolean ownFieldsDiffer(Tree after, @Nullable Tree before) {
+        Node now = after.find(path);
+        Node earlier = before == null ? null : before.find(path);
+        return (now == null || earlier == null) ? now != earlier : !now.ownEquals(earlier);
+    }
+
+    private boolean differs(Tree after, @Nullable Tree before) {
+        return before == null ? path.isRoot() || !after.isSameAt(path, after.emptied()) : !after.isSameAt(path, before);
+    }
+}

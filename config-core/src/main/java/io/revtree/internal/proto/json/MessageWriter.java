@@ -1,0 +1,244 @@
+package io.revtree.internal.proto.json;
+
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Writes a message as JSON that reads back equal. Not thread-safe. */
+final class MessageWriter {
+
+    /** The member with the encoded fields that have no name in the schema: unknown fields and extensions. */
+    static final String UNKNOWN = "@unknown";
+
+    private final JsonTypes types;
+    private final JsonSink out;
+    private final boolean whole;
+
+    /** The number of messages from the outermost Any to here; 0 outside of an Any. */
+    private int depth;
+
+    /**
+     * Creates a writer for one message.
+     *
+     * @param whole whether to write null for a required field that is unset, outside of an Any
+     */
+    MessageWriter(JsonTypes types, JsonSink out, boolean whole) {
+        this.types = types;
+        this.out = out;
+        this.whole = whole;
+    }
+
+    void write(Message message) {
+        int outer = depth;
+        depth += outer > 0 ? 1 : 0;
+        if (JsonTypes.isObject(message.getDescriptorForType())) {
+            out.beginObject();
+            writeFields(message);
+            out.endObject();
+        } else {
+            writeOwnForm(message);
+        }
+        depth = outer;
+    }
+
+    /** Writes all values of a list or map, or a single one. */
+    void write(FieldDescriptor field, Object value) {
+        if (!(value instanceof List<?> items)) {
+            writeValue(field, value);
+        } else if (field.isMapField()) {
+            writeEntries(field, entries(field, items, unknown -> {}));
+        } else {
+            writeField(field, items);
+        }
+    }
+
+    private void writeOwnForm(Message message) {
+        Descriptor type = message.getDescriptorForType();
+        WellKnownType<?> known = WellKnownType.of(type);
+        if (known != null) {
+            out.value(known.json(message));
+        } else if (!isEmpty(message.getUnknownFields())) {
+            out.value(OpaqueForm.of(message));
+        } else if (JsonTypes.isAny(type)) {
+            writeAny(Any.newBuilder()
+                    .setTypeUrl((String) message.getField(type.findFieldByName("type_url")))
+                    .setValue((ByteString) message.getField(type.findFieldByName("value")))
+                    .build());
+        } else {
+            FieldDescriptor wrapped = type.findFieldByName("value");
+            out.value(Scalars.json(wrapped, message.getField(wrapped)));
+        }
+    }
+
+    private static boolean isEmpty(UnknownFieldSet fields) {
+        return fields.asMap().isEmpty();
+    }
+
+    private void writeFields(Message message) {
+        ByteString unnamed = isEmpty(message.getUnknownFields())
+                ? ByteString.EMPTY
+                : message.getUnknownFields().toByteString();
+        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
+            FieldDescriptor field = entry.getKey();
+            if (field.isExtension()) {
+                unnamed = unnamed.concat(encoded(message, field, entry.getValue()));
+            } else if (field.isMapField()) {
+                unnamed = unnamed.concat(writeMap(field, (List<?>) entry.getValue()));
+            } else {
+                out.name(field.getName());
+                writeField(field, entry.getValue());
+            }
+        }
+        if (whole) {
+            for (FieldDescriptor field : types.required(message.getDescriptorForType())) {
+                if (!message.hasField(field)) {
+                    out.name(field.getName());
+                    out.value(JsonNull.INSTANCE);
+                }
+            }
+        }
+        if (!unnamed.isEmpty()) {
+            out.name(UNKNOWN);
+            out.value(Scalars.json(unnamed));
+        }
+    }
+
+    private void writeField(FieldDescriptor field, Object value) {
+        if (!field.isRepeated()) {
+            writeValue(field, value);
+            return;
+        }
+        out.beginArray();
+        for (Object element : (List<?>) value) {
+            writeValue(field, element);
+        }
+        out.endArray();
+    }
+
+    private void writeValue(FieldDescriptor field, Object value) {
+        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+            write((Message) value);
+        } else {
+            out.value(Scalars.json(field, value));
+        }
+    }
+
+    /** Writes a map, and returns the encoded entries whose value is unknown to their enum. */
+    private ByteString writeMap(FieldDescriptor map, List<?> entries) {
+        List<ByteString> unknown = new ArrayList<>(0);
+        Map<String, Object> known = entries(map, entries, unknown::add);
+        if (!known.isEmpty()) {
+            out.name(map.getName());
+            writeEntries(map, known);
+        }
+        return ByteString.copyFrom(unknown);
+    }
+
+    /** Returns the values of a map by their keys, and passes on the encoded entries whose value is unknown to their enum. */
+    private static Map<String, Object> entries(FieldDescriptor map, List<?> entries, Consumer<ByteString> unknown) {
+        FieldDescriptor key = map.getMessageType().findFieldByName("key");
+        FieldDescriptor value = map.getMessageType().findFieldByName("value");
+        Map<String, Object> known = new LinkedHashMap<>();
+        for (Object each : entries) {
+            Message entry = (Message) each;
+            if (entry.getUnknownFields().hasField(value.getNumber())) {
+                unknown.accept(encoded(map, entry, value));
+            } else {
+                known.put(Scalars.json(key, entry.getField(key)).getAsString(), entry.getField(value));
+            }
+        }
+        return known;
+    }
+
+    private void writeEntries(FieldDescriptor map, Map<String, Object> entries) {
+        FieldDescriptor value = map.getMessageType().findFieldByName("value");
+        out.beginObject();
+        entries.forEach((name, held) -> {
+            out.name(name);
+            writeValue(value, held);
+        });
+        out.endObject();
+    }
+
+    /** Encodes an entry as it was: its value is among the unknown fields, and the message has a default in its place. */
+    private static ByteString encoded(FieldDescriptor map, Message entry, FieldDescriptor value) {
+        try {
+            ByteString fields = UnknownFieldSet.newBuilder()
+                    .mergeFrom(entry.toByteString())
+                    .addField(value.getNumber(), entry.getUnknownFields().getField(value.getNumber()))
+                    .build()
+                    .toByteString();
+            return UnknownFieldSet.newBuilder()
+                    .addField(
+                            map.getNumber(),
+                            UnknownFieldSet.Field.newBuilder()
+                                    .addLengthDelimited(fields)
+                                    .build())
+                    .build()
+                    .toByteString();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a map entry that was just written", e);
+        }
+    }
+
+    private static ByteString encoded(Message owner, FieldDescriptor field, Object value) {
+        return owner.newBuilderForType().setField(field, value).buildPartial().toByteString();
+    }
+
+    /**
+     * Writes an Any by its content. The outermost one is read back at once, and gets its bytes beside the content if these would
+     * change.
+     */
+    private void writeAny(Any any) {
+        if (any.equals(Any.getDefaultInstance())) {
+            out.value(new JsonObject());
+            return;
+        }
+        Message content = types.unpack(any.getTypeUrl(), any.getValue(), depth);
+        if (content == null) {
+            // An Any of an Any in the shorter form would be taken for the outer one.
+            out.value(
+                    any.getTypeUrl().equals(OpaqueForm.typeOf(JsonTypes.ANY))
+                            ? OpaqueForm.of(any)
+                            : OpaqueForm.of(any.getTypeUrl(), any.getValue()));
+        } else if (depth > 0) {
+            writeContent(any.getTypeUrl(), content);
+        } else {
+            TextOutput text = new TextOutput(false);
+            MessageWriter within = new MessageWriter(types, text, false);
+            within.depth = 1;
+            within.writeContent(any.getTypeUrl(), content);
+            JsonText written = new JsonText(text.toString());
+            JsonObject json = written.parse().getAsJsonObject();
+            if (!new MessageReader(types, written, false).reads(json, any)) {
+                json.add(OpaqueForm.BYTES, Scalars.json(any.getValue()));
+            }
+            out.value(json);
+        }
+    }
+
+    private void writeContent(String url, Message content) {
+        out.beginObject();
+        out.name(OpaqueForm.TYPE);
+        out.value(new JsonPrimitive(url));
+        if (JsonTypes.isObject(content.getDescriptorForType())) {
+            writeFields(content);
+        } else {
+            out.name("value");
+            write(content);
+        }
+        out.endObject();
+    }
+}

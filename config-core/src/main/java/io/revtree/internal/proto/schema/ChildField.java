@@ -1,0 +1,115 @@
+package io.revtree.internal.proto.schema;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.internal.proto.wire.Canonical;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A field whose values are nodes of their own: a single child or a container. Immutable. */
+public final class ChildField {
+
+    /** Cardinality and addressing of a field's children. */
+    public enum Form {
+        /** One child, addressed by the field's name. */
+        SINGLE,
+        /** A container with keys; its children are in the order of their keys. */
+        KEYED,
+        /** A container without keys; its children are addressed by position, in the order in which they were added. */
+        LISTED
+    }
+
+    private final FieldDescriptor descriptor;
+    private final KeyShape key;
+    private final NodeType type;
+    private final Form form;
+    private volatile List<String> otherNames = List.of();
+
+    ChildField(FieldDescriptor descriptor, KeyShape key, NodeType type) {
+        this.descriptor = descriptor;
+        this.key = key;
+        this.type = type;
+        this.form = descriptor.isRepeated() ? key.isPosition() ? Form.LISTED : Form.KEYED : Form.SINGLE;
+    }
+
+    /** Returns the descriptor of the field in the parent's message. */
+    public FieldDescriptor descriptor() {
+        return descriptor;
+    }
+
+    /** Returns the field's number. */
+    public int number() {
+        return descriptor.getNumber();
+    }
+
+    /** Returns the field's proto name, which paths use. */
+    public String name() {
+        return descriptor.getName();
+    }
+
+    /**
+     * Returns the names that the field has in other schemas that this process has used. Paths, patterns and hooks with
+     * such a name go on working after a renaming.
+     */
+    public List<String> otherNames() {
+        return otherNames;
+    }
+
+    /** Adds another name. For one thread at a time. */
+    void addOtherName(String name) {
+        if (!otherNames.contains(name)) {
+            otherNames = Stream.concat(otherNames.stream(), Stream.of(name)).toList();
+        }
+    }
+
+    /** Returns whether a segment of a path names this field. */
+    public boolean isNamed(String segment) {
+        return name().equals(segment) || otherNames.contains(segment);
+    }
+
+    /** Returns what a look-up finds under the field's name, or else under one of its other names; null for nothing. */
+    public <T> @Nullable T lookUp(Function<String, @Nullable T> byName) {
+        T found = byName.apply(name());
+        List<String> others = otherNames;
+        for (int i = 0; found == null && i < others.size(); i++) {
+            found = byName.apply(others.get(i));
+        }
+        return found;
+    }
+
+    /** Returns how many children the field has, and how they are addressed. */
+    public Form form() {
+        return form;
+    }
+
+    /** Returns whether the field is a container. */
+    public boolean isContainer() {
+        return form != Form.SINGLE;
+    }
+
+    /**
+     * Returns the shape of the children's keys; {@link KeyShape#POSITION} for a single child and for a container
+     * without keys.
+     */
+    public KeyShape key() {
+        return key;
+    }
+
+    /** Returns the key in a child of a container with keys, whose path is for errors. */
+    public Key keyOf(Message child, String path) {
+        return key.keyOf(Canonical.encode(type.shape(), child.toByteArray()), path);
+    }
+
+    /** Returns the type of the children. */
+    public NodeType type() {
+        return type;
+    }
+
+    /** Returns the full name of the field. */
+    @Override
+    public String toString() {
+        return descriptor.getFullName();
+    }
+}

@@ -1,0 +1,66 @@
+package io.revtree.internal.proto.schema;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.UnreadableTreeException;
+import io.revtree.internal.proto.wire.ByteReader;
+import io.revtree.internal.proto.wire.ByteWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The body of a schema's object in a store. Required features follow the files, where releases 0.1 and 0.2 expect the
+ * end. Such a program therefore cannot decode the schema, and commits nothing on top of it.
+ *
+ * @param root the full name of the root message
+ * @param files an encoded FileDescriptorSet
+ * @param required the features that every program must know, sorted; any of them needs format version 2
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record SchemaBody(String root, byte[] files, List<String> required) {
+
+    private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
+
+    /**
+     * Splits a body into its parts.
+     *
+     * @throws CorruptObjectException for other bytes
+     */
+    public static SchemaBody parse(byte[] body) {
+        ByteReader reader = new ByteReader(body);
+        String root = reader.string();
+        byte[] files = reader.bytes();
+        List<String> required = new ArrayList<>();
+        String previous = "";
+        while (!reader.atEnd()) {
+            String feature = reader.string();
+            if (!FEATURE.matcher(feature).matches() || feature.compareTo(previous) <= 0) {
+                throw new CorruptObjectException("the files of a schema are not followed by sorted names of features");
+            }
+            required.add(feature);
+            previous = feature;
+        }
+        return new SchemaBody(root, files, List.copyOf(required));
+    }
+
+    byte[] encode() {
+        ByteWriter body = new ByteWriter();
+        body.string(root);
+        body.bytes(files);
+        required.forEach(body::string);
+        return body.toByteArray();
+    }
+
+    /** Throws {@link UnreadableTreeException} if a required feature is one of a later release. */
+    void checkKnown() {
+        List<String> unknown = new ArrayList<>(required);
+        unknown.removeAll(Arrays.stream(OwnerOption.values())
+                .map(option -> option.feature)
+                .toList());
+        if (!unknown.isEmpty()) {
+            throw new UnreadableTreeException("the stored schema requires " + SchemaProblems.firstOf(unknown)
+                    + ", which this release does not have; use a newer version of the program");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.revtree.internal.proto.schema;
+
+import com.google.protobuf.DescriptorProtos.FieldOptions;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.internal.proto.schema.OwnerOptions.Place;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The fields that annotations of other projects call sensitive. They become secrets only if the tree's owner says so. */
+public final class SensitiveFields {
+
+    /** The numbers of {@code debug_redact}, {@code udpa.annotations.sensitive} and {@code xds.annotations.v3.sensitive}. */
+    private static final List<Integer> OPTIONS = List.of(FieldOptions.DEBUG_REDACT_FIELD_NUMBER, 76569463, 61008053);
+
+    private SensitiveFields() {}
+
+    /** Returns those that are not secrets, by their full names, each with the reason why it cannot be one, or "". */
+    public static SortedMap<String, String> plainIn(TreeSchema schema) {
+        SortedMap<String, String> plain = all(schema.types, schema.options);
+        plain.keySet().removeAll(schema.secretFields());
+        return plain;
+    }
+
+    private static SortedMap<String, String> all(SchemaTypes types, OwnerOptions options) {
+        SecretMarks marks = new SecretMarks(types, options);
+        SortedMap<String, String> found = new TreeMap<>();
+        types.byName().values().stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(SensitiveFields::isSensitive)
+                .forEach(field -> found.put(field.getFullName(), Objects.requireNonNullElse(marks.problem(field), "")));
+        return found;
+    }
+
+    /** Returns options with a mark on each sensitive field that can be a secret, unless they state otherwise. */
+    static OwnerOptions marked(SchemaTypes types, OwnerOptions options) {
+        Map<Place, String> marks = new HashMap<>();
+        all(types, options).forEach((name, problem) -> {
+            if (problem.isEmpty()) {
+                marks.put(new Place(OwnerOption.SECRET, name), OwnerOption.ON);
+            }
+        });
+        return new OwnerOptions(marks).overlaidBy(options);
+    }
+
+    private static boolean isSensitive(FieldDescriptor field) {
+        return field.toProto().hasOptions()
+                && OPTIONS.stream().anyMatch(option -> Annotations.isSet(field.toProto(), option));
+    }
+}

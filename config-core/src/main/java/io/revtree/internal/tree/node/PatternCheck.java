@@ -1,0 +1,134 @@
+package io.revtree.internal.tree.node;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.NodeNotFoundException;
+import io.revtree.internal.proto.json.Misspelling;
+import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.schema.NodeType;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Check that a pattern can match at least one path that the schema allows. It tells patterns that match nothing yet
+ * from those that never will. For one search.
+ */
+final class PatternCheck {
+
+    private static final int NAMES_SHOWN_MAX = 20;
+
+    /**
+     * A node type, or a container of one, and the positions in the pattern that paths to it lead to.
+     *
+     * @param container null for a node
+     */
+    private record Place(NodeType type, @Nullable ChildField container, long positions) {}
+
+    private final PathPattern pattern;
+    private final Set<Place> visited = new HashSet<>();
+    private final Deque<Place> open = new ArrayDeque<>();
+
+    PatternCheck(PathPattern pattern) {
+        this.pattern = pattern;
+    }
+
+    /**
+     * Returns the types of the nodes that the pattern can match, the highest first.
+     *
+     * @throws NodeNotFoundException if it can match neither a node nor a container without keys, which changes as a whole; with the names that are near
+     */
+    List<Descriptor> types(NodeType root) {
+        Set<Descriptor> types = new LinkedHashSet<>();
+        boolean canMatch = false;
+        visit(new Place(root, null, pattern.start()));
+        while (!open.isEmpty()) {
+            Place place = open.remove();
+            ChildField container = place.container;
+            boolean changes = container == null || container.form() == ChildField.Form.LISTED;
+            if (changes && pattern.accepts(place.positions)) {
+                canMatch = true;
+                if (container == null) {
+                    types.add(place.type.descriptor());
+                }
+            }
+            if (container != null) {
+                long inside = pattern.advance(
+                        place.positions, segment -> container.key().parse(segment) != null);
+                visit(new Place(container.type(), null, inside));
+                continue;
+            }
+            for (ChildField field : place.type.children()) {
+                long below = pattern.advance(place.positions, field::isNamed);
+                visit(new Place(field.type(), field.isContainer() ? field : null, below));
+            }
+        }
+        if (!canMatch) {
+            throw mismatch();
+        }
+        return List.copyOf(types);
+    }
+
+    private void visit(Place place) {
+        if (place.positions != 0 && visited.add(place)) {
+            open.add(place);
+        }
+    }
+
+    /** Explains the mismatch by the places that match the longest part of the pattern. */
+    private NodeNotFoundException mismatch() {
+        int matched = visited.stream()
+                .mapToInt(place -> 63 - Long.numberOfLeadingZeros(place.positions))
+                .max()
+                .orElse(0);
+        List<Place> farthest = visited.stream()
+                .filter(place -> (place.positions & (1L << matched)) != 0)
+                .toList();
+        List<String> segments = pattern.segments();
+        if (matched == segments.size()) { // all of it led to containers with keys
+            return fault("is a container, not a node; " + pattern + "/" + PathPattern.ONE + " matches its children");
+        }
+        String wanted = segments.get(matched);
+        Set<String> names = new TreeSet<>();
+        farthest.stream()
+                .filter(place -> place.container == null)
+                .flatMap(place -> place.type.children().stream())
+                .forEach(field -> names.add(field.name()));
+        String near = Misspelling.nearest(wanted, names);
+        if (near != null) {
+            List<String> corrected = new ArrayList<>(segments);
+            corrected.set(matched, near);
+            return fault("there is no child field '" + wanted + "'; did you mean " + text(corrected) + "?");
+        }
+        for (Place place : farthest) {
+            if (place.container != null) {
+                return fault("'" + wanted + "' is not a key of " + place.container.name() + "; expected is "
+                        + place.container.key().expected());
+            }
+            if (place.type.descriptor().findFieldByName(wanted) != null) {
+                return fault("'" + wanted + "' is a plain field, which belongs to its node, "
+                        + text(segments.subList(0, matched)));
+            }
+        }
+        boolean followsKey = matched > 1 && !segments.get(matched - 1).contains(PathPattern.ONE);
+        return fault("there is no child field '" + wanted + "'; "
+                + (names.isEmpty()
+                        ? "the nodes there have no children"
+                        : "there are " + names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", ")))
+                + (followsKey ? ResolvedPath.SLASH_HINT : ""));
+    }
+
+    private NodeNotFoundException fault(String problem) {
+        return new NodeNotFoundException(pattern.toString(), problem);
+    }
+
+    private static String text(List<String> segments) {
+        return "/" + String.join("/", segments);
+    }
+}

@@ -1,0 +1,69 @@
+package io.revtree.internal.workflow.deadline;
+
+import io.revtree.Registration;
+import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.log.VisibleCommits;
+import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.status.Confirmations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The commits with deadlines of an open tree. This does not ask the store until one is made or asked for. Thread-safe.
+ *
+ * <ol>
+ *   <li>{@link Recorder} writes a record, and tags that hold history, before each try of the commit goes out.
+ *   <li>{@link Whereabouts} tells any process whether it has landed, however late that process comes.
+ *   <li>{@link Settler} decides by a transaction on the record, for a caller or for the {@link Keeper}.
+ *   <li>{@link TakeBack} commits the tree that {@link WayBack} computes. Then the record ends, and its tags are deleted.
+ * </ol>
+ */
+public final class Deadlines {
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Deadlines");
+
+    private final Repository repository;
+    private final DeadlineRecords records;
+    private final Countdowns countdowns;
+    private final Settler settler;
+    private final Keeper keeper;
+
+    /** Lets the commits of some branches have deadlines. */
+    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, TakeBackListener listener) {
+        this.repository = repository;
+        this.records = new DeadlineRecords(repository);
+        this.countdowns = new Countdowns(repository);
+        Endings endings = new Endings(repository.settings().observer());
+        this.settler = new Settler(repository, records, countdowns, branches, ledgers, listener, endings);
+        this.keeper = new Keeper(repository, records, countdowns, settler, endings);
+        ledgers.traceThrough(records::merges);
+        branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));
+    }
+
+    /** Returns the requests of one caller. */
+    public Confirmations of(String caller, VisibleCommits visible) {
+        return new Requests(repository, records, countdowns, settler, keeper, caller, visible);
+    }
+
+    /** Keeps all deadlines of the tree until the registration is closed. */
+    public Registration keepAll() {
+        return keeper.keepAll();
+    }
+
+    /** Releases the history that is held for commits which never landed or have ended, so that a prune can drop it. */
+    public void releaseHistory() {
+        if (records.holdsAny()) {
+            Round.read(repository, records).lapsed().forEach(records::lapse);
+            records.releaseTags();
+        }
+    }
+
+    /** Removes recorded errors after a change of the schema, which may have made secrets of values in them. A failure is only logged. */
+    public void followSchema() {
+        try {
+            records.forgetErrors();
+        } catch (RuntimeException e) {
+            LOG.warn("The records of deadlines keep their errors: {}", e.toString());
+        }
+    }
+}

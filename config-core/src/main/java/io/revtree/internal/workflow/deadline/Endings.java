@@ -1,0 +1,46 @@
+package io.revtree.internal.workflow.deadline;
+
+import io.revtree.CommitId;
+import io.revtree.ConfigObserver;
+import io.revtree.deadline.DeadlineProtos.Entry;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the observer and the log of each deadline that has ended, once, however often this process sees its record. Thread-safe. */
+final class Endings {
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Keeper");
+
+    /** Far more than the records that a tree keeps. */
+    private static final int KNOWN_MAX = 10_000;
+
+    private final ConfigObserver observer;
+
+    /** The transactions of the ended records, the least recently seen first. */
+    private final Set<String> known = new LinkedHashSet<>();
+
+    Endings(ConfigObserver observer) {
+        this.observer = observer;
+    }
+
+    void report(Entry ended) {
+        if (!note(ended)) {
+            return;
+        }
+        CommitId commit = new CommitId(DeadlineRecords.id(ended.getCommit()));
+        if (ended.getState() == Entry.State.TAKEN_BACK) {
+            LOG.info("Commit {} on branch {} was taken back: {}", commit, ended.getBranch(), ended.getReason());
+        }
+        observer.deadlineEnded(ended.getBranch(), commit, ended.getState() == Entry.State.CONFIRMED);
+    }
+
+    private synchronized boolean note(Entry ended) {
+        boolean isNew = !known.remove(ended.getTransaction());
+        known.add(ended.getTransaction());
+        if (known.size() > KNOWN_MAX) {
+            known.remove(known.iterator().next());
+        }
+        return isNew;
+    }
+}

@@ -1,0 +1,228 @@
+package io.revtree.internal.workflow.deadline;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
+import io.revtree.UnreadableTreeException;
+import io.revtree.deadline.DeadlineProtos.Entry;
+import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.commit.branch.Branch;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.branch.BranchUpdate;
+import io.revtree.internal.commit.branch.CommitAttempt;
+import io.revtree.internal.commit.branch.DeadlineGuard;
+import io.revtree.internal.commit.branch.Draft;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.refs.StoreMeta;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.status.Deadline;
+import io.revtree.store.BlobId;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Records each commit with a deadline before it goes out, and hands it to the keeper. Thread-safe. */
+final class Recorder implements DeadlineGuard {
+
+    private static final int SUBJECT_CHARS_MAX = 200;
+
+    private final Repository repository;
+    private final DeadlineRecords records;
+    private final Countdowns countdowns;
+    private final Keeper keeper;
+    private final Ledgers ledgers;
+
+    Recorder(Repository repository, DeadlineRecords records, Countdowns countdowns, Keeper keeper, Ledgers ledgers) {
+        this.repository = repository;
+        this.records = records;
+        this.countdowns = countdowns;
+        this.keeper = keeper;
+        this.ledgers = ledgers;
+    }
+
+    @Override
+    public BranchUpdate admit(Branch branch, CommitInfo info, BranchHead head, BranchUpdate update) {
+        checkDeadline(branch, info);
+        return withOneParent(branch, head, update);
+    }
+
+    @Override
+    public Draft commit(Branch branch, CommitInfo info, CommitAttempt attempt, Function<CommitAttempt, Draft> commit) {
+        checkDeadline(branch, info);
+        return commit.apply(new Recorded(branch, info, attempt));
+    }
+
+    private void checkDeadline(Branch branch, CommitInfo info) {
+        if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
+            throw new UnreadableTreeException(
+                    "a commit with a deadline needs format version 2, and the tree has version 1; run revtree upgrade first");
+        }
+        String reconciler = Objects.requireNonNull(info.deadline()).reconciler();
+        if (reconciler != null) {
+            ledgers.checkWorksOn(reconciler, branch.name());
+        }
+    }
+
+    /** Returns a merge as a commit with one parent, so that the merged commits count as merged only once it is confirmed. */
+    private BranchUpdate withOneParent(Branch branch, BranchHead head, BranchUpdate update) {
+        Schemas schemas = repository.schemas();
+        BlobId schema = head.commit().schema();
+        if (update instanceof BranchUpdate.Upgrade
+                || !schemas.next(update.schemaOr(schema)).equals(schemas.next(schema))) {
+            throw new DeadlineException(
+                    FaultKind.INVALID,
+                    "this commit changes the schema of branch '" + branch.name()
+                            + "', which cannot be taken back; change the schema first, without a deadline");
+        }
+        CommitObject merged = update.secondParent();
+        if (merged == null) {
+            return update;
+        }
+        if (!update.tree().seal().id().equals(head.tree().id())) {
+            refuseOverlap(branch, head, merged);
+        }
+        return new BranchUpdate.Change(update.tree());
+    }
+
+    /** Refuses to merge commits that a waiting merge has brought. Confirming one merge would count those of the other as merged. */
+    private void refuseOverlap(Branch branch, BranchHead head, CommitObject merged) {
+        List<CommitObject> waiting = waitingMerges(branch, head, merged);
+        if (!waiting.isEmpty()) {
+            throw new DeadlineException(
+                    FaultKind.CONFLICT,
+                    "commit " + waiting.get(0).id()
+                            + " has merged a part of this, and is not confirmed; confirm it or take it back first");
+        }
+    }
+
+    @Override
+    public List<CommitObject> waitingMerges(Branch branch, BranchHead head, CommitObject merged) {
+        if (!records.holdsAMerge()) {
+            return List.of(); // so that damaged records stop no ordinary merge
+        }
+        Commits commits = repository.commits().with(branch.unpublished());
+        return undecided(branch, commits, head.commit())
+                .filter(entry -> !entry.getMerged().isEmpty()
+                        && commits.descendsFrom(merged, commits.read(DeadlineRecords.id(entry.getMerged()))))
+                .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
+                .toList();
+    }
+
+    @Override
+    public List<CommitObject> undecided(Branch branch, CommitObject head) {
+        Commits commits = repository.commits().with(branch.unpublished());
+        return undecided(branch, commits, head)
+                .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
+                .toList();
+    }
+
+    private Stream<Entry> undecided(Branch branch, Commits commits, CommitObject head) {
+        return records.read().stream().filter(DeadlineRecords::isUndecided).filter(entry -> {
+            try {
+                return Whereabouts.has(commits, head, entry);
+            } catch (CorruptObjectException e) {
+                if (entry.getBranch().equals(branch.name())) {
+                    throw e;
+                }
+                return false; // damage on another branch stops no work on this one
+            }
+        });
+    }
+
+    @Override
+    public NavigableMap<Long, Long> rollbacks(String branch, CommitObject head) {
+        NavigableMap<Long, Long> rollbacks = new TreeMap<>();
+        for (Entry entry : records.read()) {
+            boolean isTakenBack = entry.getState() == Entry.State.TAKEN_BACK;
+            boolean isOpen =
+                    DeadlineRecords.isUndecided(entry) || (isTakenBack && entry.getResultSequence() > head.sequence());
+            if (entry.getBranch().equals(branch)
+                    && (isOpen || (isTakenBack && !rollbacks.isEmpty()))
+                    && Whereabouts.has(repository.commits(), head, entry)) {
+                rollbacks.put(entry.getSequence(), isOpen ? UNDECIDED : entry.getResultSequence());
+            }
+        }
+        return rollbacks;
+    }
+
+    /** An attempt that is recorded anew on each head. */
+    private final class Recorded implements CommitAttempt {
+        private final Branch branch;
+        private final CommitInfo info;
+        private final CommitAttempt attempt;
+
+        /** The commit that the newest draft has merged. */
+        private volatile @Nullable CommitObject merged;
+
+        private final AtomicInteger attempts = new AtomicInteger();
+
+        Recorded(Branch branch, CommitInfo info, CommitAttempt attempt) {
+            this.branch = branch;
+            this.info = info;
+            this.attempt = attempt;
+        }
+
+        @Override
+        public BranchUpdate onto(BranchHead head) {
+            BranchUpdate update = attempt.onto(head);
+            merged = update.secondParent();
+            return withOneParent(branch, head, update);
+        }
+
+        @Override
+        public @Nullable CommitObject madeOn() {
+            return attempt.madeOn();
+        }
+
+        @Override
+        public Consumer<Draft> announcer() {
+            Consumer<Draft> inner = attempt.announcer();
+            return inner == null ? this::record : inner.andThen(this::record);
+        }
+
+        private void record(Draft draft) {
+            Deadline deadline = Objects.requireNonNull(info.deadline());
+            CommitObject commit = draft.next().commit();
+            CommitObject second = merged;
+
+            Entry.Builder next = Entry.newBuilder()
+                    .setTransaction(info.transaction().toString())
+                    .setAttempt(attempts.incrementAndGet())
+                    .setBranch(branch.name())
+                    .setHead(DeadlineRecords.bytes(draft.base().commit().id()))
+                    .setBirth(draft.base().birth())
+                    .setCommit(DeadlineRecords.bytes(commit.id()))
+                    .setSequence(commit.sequence())
+                    .setAuthor(commit.author())
+                    .setSubject(DeadlineRecords.line(commit.message(), SUBJECT_CHARS_MAX))
+                    .setTime(repository.now())
+                    .setWithin(TimeUnit.MICROSECONDS.convert(deadline.within()))
+                    .setReconciler(Objects.requireNonNullElse(deadline.reconciler(), ""));
+            if (second != null) {
+                next.setMerged(DeadlineRecords.bytes(second.id()));
+            }
+            Entry written = next.build();
+
+            records.put(written);
+            // From here on, the commit may land even if this thread never hears of it.
+            keeper.adopt(written.getTransaction());
+            records.hold(written, draft.base().commit(), second);
+        }
+
+        @Override
+        public void landed(BranchHead before, BranchHead after) {
+            countdowns.landed(info.transaction().toString());
+            attempt.landed(before, after);
+        }
+    }
+}

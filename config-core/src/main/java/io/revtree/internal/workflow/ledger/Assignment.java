@@ -1,0 +1,212 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigView;
+import io.revtree.LimitExceededException;
+import io.revtree.SecretException;
+import io.revtree.internal.check.secrets.DriverSecrets;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.DetachedNode;
+import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
+public final class Assignment {
+
+    static final int READS_MAX = 10_000;
+
+    /** Largest target, so that its record fits into one node. */
+    static final int BYTES_MAX = 24 << 20;
+
+    /**
+     * The place of a call among the others.
+     *
+     * @param number the number for fencing; 0 for an observation
+     * @param count the number of calls for the present state, with this one; 0 for an observation
+     * @param isCertain whether the device is known to have the applied state
+     */
+    public record Attempt(long number, int count, boolean isCertain) {}
+
+    private final Ledger ledger;
+    private final CommitState state;
+    private final String path;
+    private final Pending row;
+    private final Attempt attempt;
+    private final ByteString digest;
+    private final @Nullable ByteString applied;
+    private final Map<String, ByteString> reads = new ConcurrentSkipListMap<>();
+
+    private volatile ByteString content = ByteString.EMPTY;
+
+    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Pending row, Attempt attempt) {
+        this.ledger = ledger;
+        this.state = state;
+        this.path = path;
+        this.attempt = attempt;
+        this.row = row;
+        this.digest = row.getVacates() ? Read.ABSENT : state.digest(path);
+        this.applied = last != null && last.hasApplied() ? last.getApplied().getState() : null;
+    }
+
+    public String path() {
+        return path;
+    }
+
+    public Attempt attempt() {
+        return attempt;
+    }
+
+    public CommitId commit() {
+        return new CommitId(state.commit().id());
+    }
+
+    public boolean isRemoved() {
+        return digest.isEmpty();
+    }
+
+    /** Returns the new path of a target that is removed by a move, as the program spells it; otherwise null. */
+    public @Nullable String movedTo() {
+        return row.getMovedTo().isEmpty() ? null : programPath(row.getMovedTo()).toString();
+    }
+
+    /** Returns the old path of a target that is added by a move, as the program spells it; otherwise null. */
+    public @Nullable String movedFrom() {
+        return isRemoved() || row.getMovedFrom().isEmpty()
+                ? null
+                : programPath(row.getMovedFrom()).toString();
+    }
+
+    /** Returns {@link #movedTo} as it is recorded. */
+    String destination() {
+        return row.getMovedTo();
+    }
+
+    /**
+     * Reads the target, which must precede a success.
+     *
+     * @param revealed gets each plain secret; null to leave them sealed
+     * @return the node with everything below it; null for a removed target
+     * @throws SecretException if a secret cannot be revealed
+     */
+    public @Nullable Message readWanted(@Nullable Consumer<ByteString> revealed) {
+        if (isRemoved()) {
+            return null;
+        }
+        Message sealed = state.tree().read(ConfigPath.parse(path), -1);
+        if (sealed.getSerializedSize() > BYTES_MAX) {
+            throw new LimitExceededException(
+                    path, "a target has at most " + BYTES_MAX + " bytes; use a pattern for the nodes below it");
+        }
+        ReadHooks revealer = revealer(revealed, false);
+        Message wanted = revealer == null && programTree() == state.tree()
+                ? sealed
+                : programTree().read(programPath(), -1, revealer);
+        content = sealed.toByteString();
+        return wanted;
+    }
+
+    /** Returns the applied state, or null. A secret of a lost key stays sealed: otherwise no later state could be applied either. */
+    public @Nullable Message readApplied(@Nullable Consumer<ByteString> revealed) {
+        return readCopy(applied, revealed);
+    }
+
+    /** Returns the last state that was tried without success since, or null. */
+    public @Nullable Message readTried(@Nullable Consumer<ByteString> revealed) {
+        return readCopy(row.getTried().isEmpty() ? null : row.getTried(), revealed);
+    }
+
+    private @Nullable Message readCopy(@Nullable ByteString copy, @Nullable Consumer<ByteString> revealed) {
+        return copy == null
+                ? null
+                : new DetachedNode(programTree(), programPath(), copy).read(revealer(revealed, true));
+    }
+
+    /** Returns the tree at the commit, whose reads are not recorded by themselves. */
+    public ConfigView view(@Nullable Consumer<ByteString> revealed) {
+        return ledger.views().of(state.commit(), programTree(), revealer(revealed, false));
+    }
+
+    /** Returns the path of the target as the program spells it, whose schema may be older or newer than the stored one. */
+    public ConfigPath programPath() {
+        return programPath(path);
+    }
+
+    private ConfigPath programPath(String recorded) {
+        ConfigPath stored = ConfigPath.parse(recorded);
+        Tree tree = programTree();
+        return tree == state.tree()
+                ? stored
+                : Objects.requireNonNullElse(
+                        Spelling.translate(
+                                stored,
+                                state.tree().context().rootType(),
+                                tree.context().rootType()),
+                        stored);
+    }
+
+    private Tree programTree() {
+        return state.tree().in(ledger.repository().context(state.commit().schema()));
+    }
+
+    /** @param isCopy true for the record of an earlier call */
+    private @Nullable ReadHooks revealer(@Nullable Consumer<ByteString> revealed, boolean isCopy) {
+        Repository repository = ledger.repository();
+        return revealed == null
+                ? null
+                : new DriverSecrets(
+                        repository.secrets().ofAny(state.commit().schema()),
+                        programTree().context().rootType(),
+                        repository.settings().keyring(),
+                        revealed,
+                        isCopy);
+    }
+
+    /** Records a read. The call must not succeed if this throws. */
+    public void record(Read given) {
+        Read read = given.canonical(
+                programTree().context().rootType(), state.tree().context().rootType());
+        if (reads.size() >= READS_MAX && !reads.containsKey(read.text())) {
+            throw new LimitExceededException(
+                    path, "a call makes at most " + READS_MAX + " different reads; list their container instead");
+        }
+        reads.put(read.text(), state.intactDigest(read));
+    }
+
+    /** Returns the paths of the nodes that the target refers to, as the program spells them, and records this read. */
+    public List<String> references() {
+        if (isRemoved()) {
+            return List.of();
+        }
+        List<String> referred = state.referredBy(ConfigPath.parse(path));
+        reads.put(Read.references(path).text(), Read.hash(referred.stream()));
+        return referred.stream().map(node -> programPath(node).toString()).toList();
+    }
+
+    CommitState state() {
+        return state;
+    }
+
+    ByteString content() {
+        return content;
+    }
+
+    /** Returns the digests of all that the call was given and has read. */
+    Result.Builder digests() {
+        Result.Builder result = Result.newBuilder().setDigest(digest);
+        reads.forEach((read, value) ->
+                result.addReads(ReadDigest.newBuilder().setRead(read).setDigest(value)));
+        return result;
+    }
+}

@@ -1,0 +1,156 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.Reference;
+import io.revtree.internal.check.rules.RuledState;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.NodeWalk;
+import io.revtree.ledger.LedgerProtos.Cursor;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tree of one commit, with the digests of targets and reads in it. It has the names of the stored schema, so programs of all
+ * versions record the same. Many targets share a read, so its digest is kept. Thread-safe.
+ */
+final class CommitState {
+
+    private static final int READS_KEPT_MAX = 10_000;
+
+    private final Repository repository;
+    private final CommitObject commit;
+    private final Tree tree;
+    private final long birth;
+    private final Map<Read, ByteString> reads = new ConcurrentHashMap<>();
+
+    /** @param birth that of the branch's ref. Commits of one birth descend from each other along first parents */
+    CommitState(Repository repository, CommitObject commit, Tree tree, long birth) {
+        this.repository = repository;
+        this.birth = birth;
+        this.commit = commit;
+        this.tree = tree;
+    }
+
+    CommitObject commit() {
+        return commit;
+    }
+
+    long birth() {
+        return birth;
+    }
+
+    /** Returns the state of an ancestor, with the types of this one. */
+    CommitState ancestor(CommitObject older) {
+        return new CommitState(repository, older, repository.ancestor(older, tree), birth);
+    }
+
+    /** Returns whether this is the commit of a cursor or descends from it, so that their sequences can be compared. */
+    boolean continues(Cursor cursor) {
+        return !cursor.getCommit().isEmpty() && cursor.getBirth() == birth && cursor.getSequence() <= commit.sequence();
+    }
+
+    Tree tree() {
+        return tree;
+    }
+
+    boolean has(String target) {
+        return unlessDamaged(() -> tree.find(ConfigPath.parse(target)) != null, true);
+    }
+
+    /** Returns the digest of a target, which is the id of its node. */
+    ByteString digest(String target) {
+        return unlessDamaged(
+                () -> {
+                    Node node = tree.find(ConfigPath.parse(target));
+                    return node == null
+                            ? Read.ABSENT
+                            : ByteString.copyFrom(node.id().toBytes());
+                },
+                Read.DAMAGED);
+    }
+
+    ByteString digest(Read read) {
+        return unlessDamaged(() -> intactDigest(read), Read.DAMAGED);
+    }
+
+    /** Damage must stop only the targets that need the damaged object. A state that was pruned meanwhile is not damaged. */
+    <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
+        try {
+            return reading.get();
+        } catch (CorruptObjectException e) {
+            if (repository.explained(commit, e) instanceof CorruptObjectException) {
+                return otherwise;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the digest of a read, or throws if it meets damage. */
+    ByteString intactDigest(Read read) {
+        if (read.isOfReferences()) {
+            return Read.hash(referredBy(read.path()).stream());
+        }
+        ByteString digest = reads.get(read);
+        if (digest == null) {
+            digest = read.digest(tree);
+            if (reads.size() >= READS_KEPT_MAX) {
+                reads.clear();
+            }
+            reads.put(read, digest);
+        }
+        return digest;
+    }
+
+    /** Returns the paths of the nodes that a target or a node below it refers to, by the schema of this commit. */
+    List<String> referredBy(ConfigPath target) {
+        RuledState ruled = repository.checks().rules().state(commit.schema(), tree, tree, "");
+        Tree typed = ruled.state().tree();
+        NodeType types = typed.context().rootType();
+        ConfigPath path = Spelling.translate(target, tree.context().rootType(), types);
+        Node node = path == null ? null : typed.find(path);
+        if (path == null || node == null) {
+            return List.of();
+        }
+        return new NodeWalk(types, type -> true)
+                .from(NodePlace.of(types, path), node)
+                .flatMap(place -> ruled.referencesFrom(ConfigPath.parse(place.toString())).stream())
+                .map(Reference::target)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a target with everything below it as one message, with sealed secrets. */
+    ByteString content(String target) {
+        return tree.read(ConfigPath.parse(target), -1).toByteString();
+    }
+
+    /** Returns whether a call now would get and read the same as the last one. Without a {@link Result}, an absent node needs no call. */
+    boolean isSameFor(String target, @Nullable ResultOrBuilder last) {
+        return isSameFor(digest(target), last);
+    }
+
+    /** Returns the same for a target whose digest is known. */
+    boolean isSameFor(ByteString digest, @Nullable ResultOrBuilder last) {
+        return last == null
+                ? digest.isEmpty()
+                : digest.equals(last.getDigest())
+                        && last.getReadsList().stream().allMatch(this::isSame);
+    }
+
+    boolean isSame(ReadDigest recorded) {
+        return recorded.getDigest().equals(digest(new Read(recorded.getRead())));
+    }
+}

@@ -1,0 +1,100 @@
+package io.revtree.internal.workflow.ledger;
+
+import io.revtree.internal.commit.branch.DeadlineGuard;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.ChangedFields;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.store.BlobId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The targets of a waiting commit that may never have received one of its values, because a later commit with a deadline has replaced it.
+ * The rollback of that commit brings the value back, so a later state does not stand for the waiting commit there. Immutable.
+ */
+final class CoveredTargets {
+    private final long sequence;
+
+    /** The sequence of the rollback that each target has to apply; {@link DeadlineGuard#UNDECIDED} until there is one. */
+    private final Map<String, Long> needed = new HashMap<>();
+
+    /**
+     * Finds the covered targets of one commit.
+     *
+     * @param rollbacks the answer of {@link DeadlineGuard#rollbacks}
+     */
+    CoveredTargets(
+            Repository repository,
+            Records records,
+            Timeline timeline,
+            long sequence,
+            NavigableMap<Long, Long> rollbacks) {
+        this.sequence = sequence;
+        Map<Long, Long> later = rollbacks.tailMap(sequence, false);
+        Step step = later.isEmpty() || !Objects.equals(rollbacks.get(sequence), DeadlineGuard.UNDECIDED)
+                ? null
+                : timeline.stepTo(sequence);
+        if (step == null) {
+            return;
+        }
+        Set<String> targets = step.madeDue(records, reader -> true);
+        ChangedFields values = changedBy(step);
+        later.forEach((at, rollback) -> {
+            Step cover = timeline.stepTo(at);
+            if (cover == null || !changedBy(cover).overlaps(values)) {
+                return;
+            }
+            for (String path : cover.madeDue(records, reader -> true)) {
+                if (targets.contains(path) && !isAppliedBefore(repository, records.result(path), at)) {
+                    needed.merge(path, rollback, Math::max);
+                }
+            }
+        });
+    }
+
+    private static ChangedFields changedBy(Step step) {
+        return new ChangedFields(step.before().tree(), step.after().tree());
+    }
+
+    /** Returns whether the last successful call had the waiting commit, and not yet a later one. */
+    private boolean isAppliedBefore(Repository repository, @Nullable Result last, long later) {
+        CommitObject applied = last == null || !last.hasApplied()
+                ? null
+                : repository
+                        .commits()
+                        .find(BlobId.of(last.getApplied().getCommit().toByteArray(), 0));
+        return applied != null && applied.sequence() >= sequence && applied.sequence() < later;
+    }
+
+    /** Returns the targets that still lack a value, although their records alone do not show that they wait for the commit. */
+    List<String> waiting(Records records) {
+        return needed.entrySet().stream()
+                .filter(target -> {
+                    Pending row = records.pending(target.getKey());
+                    long since = row == null || row.getDrifted() ? DeadlineGuard.UNDECIDED : row.getSince();
+                    return sequence < since && since <= target.getValue();
+                })
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the progress of the commit, given the one that its other targets have made. */
+    Progress limit(Progress others, Records records) {
+        List<String> waiting = waiting(records);
+        for (String path : waiting) {
+            Pending row = records.pending(path);
+            if (row != null && row.getRefusedBefore() > Objects.requireNonNull(needed.get(path))) {
+                return new Progress(true, false, path, row.getError());
+            }
+        }
+        return waiting.isEmpty() ? others : new Progress(true, false, others.failedTarget(), others.error());
+    }
+}

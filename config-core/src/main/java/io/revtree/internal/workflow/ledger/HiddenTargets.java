@@ -1,0 +1,73 @@
+package io.revtree.internal.workflow.ledger;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The due targets that a caller cannot see, but without which a commit has not arrived. One that only lacks an earlier hidden change does
+ * not count: a dead device of one team must not fail the pipelines of all others. Not thread-safe.
+ */
+final class HiddenTargets {
+
+    private final Records records;
+    private final VisibleTargets visible;
+    private final Timeline timeline;
+
+    /** The targets that may lack a change which the caller can see. */
+    private final List<Pending> dependent = new ArrayList<>();
+
+    private final List<Pending> others = new ArrayList<>();
+
+    HiddenTargets(Records records, VisibleTargets visible, Timeline timeline) {
+        this.records = records;
+        this.visible = visible;
+        this.timeline = timeline;
+        if (!visible.isAll()) {
+            records.pending()
+                    .filter(row -> !row.getDrifted() && !visible.has(Records.path(row)))
+                    .forEach(row -> (isDependent(Records.path(row)) ? dependent : others).add(row));
+        }
+    }
+
+    /** The reads of a target are unknown until its first call has ended. */
+    private boolean isDependent(String path) {
+        Result last = records.result(path);
+        return last == null
+                || visible.hasPart(path)
+                || Records.appliedReads(last).stream()
+                        .anyMatch(read ->
+                                visible.hasPart(new Read(read.getRead()).path().toString())
+                                        && !timeline.head().isSame(read));
+    }
+
+    /** Returns the targets that wait for the commit with a sequence. */
+    List<Pending> waitingFor(long sequence) {
+        Predicate<Pending> waits = row -> row.getSince() <= sequence;
+        Stream<Pending> madeDue = others.stream().anyMatch(waits) ? madeDue(sequence) : Stream.empty();
+        return Stream.concat(dependent.stream(), madeDue).filter(waits).toList();
+    }
+
+    /** All targets count if the change of the commit cannot be read, or includes the schema. */
+    private Stream<Pending> madeDue(long sequence) {
+        try {
+            Step step = sequence == 0 ? null : timeline.stepTo(sequence);
+            if (step == null
+                    || !step.before()
+                            .commit()
+                            .schema()
+                            .equals(step.after().commit().schema())) {
+                return others.stream();
+            }
+            var paths = step.madeDue(records, reader -> true);
+            return others.stream().filter(row -> paths.contains(Records.path(row)));
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return others.stream();
+        }
+    }
+}

@@ -1,0 +1,413 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.ledger.LedgerProtos.Applied;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.OpenCall;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One transaction on the records of a reconciler, whose cursor is at the head. These are all steps in the life of a target. Each of
+ * them may be repeated, because a transaction whose answer was lost runs again. Not thread-safe.
+ */
+public final class LedgerEdit {
+
+    private static final int MASS_REMOVAL_TARGETS_MIN = 10;
+    private static final long COLLECTION_MICROS = TimeUnit.HOURS.toMicros(1);
+
+    /** Fewest calls after which garbage is collected before the hour is over. Each leaves up to 7 KB. */
+    private static final long COLLECTION_CALLS_MIN = 50_000;
+
+    private final Ledger ledger;
+    private final Records records;
+    private final Comparison comparison;
+    private final Header.Builder header;
+    private final CommitState head;
+    private final long now;
+
+    LedgerEdit(Ledger ledger, Records records, Comparison comparison) {
+        this.ledger = ledger;
+        this.records = records;
+        this.comparison = comparison;
+        this.header = records.header();
+        this.head = comparison.head();
+        this.now = ledger.repository().now();
+    }
+
+    /** Lets the holder of a lease begin calls, unless one with a higher number did; returns the number that is recorded now. */
+    public long claim(long lease) {
+        if (lease > header.getLease()) {
+            header.setLease(lease).setCall(Math.max(header.getCall(), now));
+        }
+        return header.getLease();
+    }
+
+    /** Returns the highest number of a call. It never falls, unless the store loses writes. */
+    public long lastCall() {
+        return header.getCall();
+    }
+
+    /** Treats the records as those of a copy, after the store has lost writes. Later calls get numbers above one that was given out. */
+    public void distrust(long lastCall) {
+        Ledger.markAsCopy(records, now);
+        header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
+    }
+
+    /** Pauses the reconciler if too many targets have failed, or are about to be removed; returns whether it is not paused. */
+    public boolean passesBrakes(long failuresMax, boolean allowsMassRemoval) {
+        if (header.getPause() != Header.Pause.NONE) {
+            return false;
+        }
+        long targets = records.resultCount();
+        if (!allowsMassRemoval && targets >= MASS_REMOVAL_TARGETS_MIN && 2 * header.getRemovals() > targets) {
+            header.setPause(Header.Pause.REMOVALS);
+        } else if (header.getFailures() >= failuresMax) {
+            header.setPause(Header.Pause.FAILURES);
+        }
+        return header.getPause() == Header.Pause.NONE;
+    }
+
+    /** Records that calls begin for those of some targets that are still due, and that no pause holds. */
+    public List<Assignment> begin(List<String> paths, Duration timeout) {
+        comparison.readAhead(paths);
+        List<Assignment> begun = new ArrayList<>();
+        for (String path : paths) {
+            Pending pending = records.pending(path);
+            if (pending != null
+                    && !pending.getWaits()
+                    && !isHeld(pending)
+                    && Handovers.awaited(records, pending) == null) {
+                begun.add(begin(path, pending, timeout));
+            }
+        }
+        return begun;
+    }
+
+    private boolean isHeld(Pending pending) {
+        return header.getPause() != Header.Pause.NONE && !(Records.isUrgent(pending) && records.passesUrgent());
+    }
+
+    private Assignment begin(String path, Pending old, Duration timeout) {
+        long number = header.getCall() + 1;
+        header.setCall(number).setUncollected(header.getUncollected() + 1);
+        Pending.Builder pending =
+                withTried(old.toBuilder(), comparison.contentAt(old.getOpen().getCommit(), path));
+        Result last = records.result(path);
+        var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, last != null && !old.getUncertain());
+        Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
+        if (last == null && !call.isRemoved()) {
+            long added = old.getMovedFrom().isEmpty() ? Records.added(old) : old.getAdded();
+            header.setAdded(Math.max(header.getAdded(), added));
+        }
+        OpenCall.Builder open = OpenCall.newBuilder()
+                .setNumber(number)
+                .setLease(header.getLease())
+                .setTimeoutMillis(timeout.toMillis())
+                .setCommit(
+                        call.isRemoved()
+                                ? ByteString.EMPTY
+                                : Comparison.bytes(head.commit().id()));
+        records.putPending(
+                path,
+                pending.setOpen(open)
+                        .setUncertain(true)
+                        .setAttempts(attempt.count())
+                        .clearNextTry()
+                        .clearCountsAsRemoval());
+        // The addition has not waited for a removal that failed permanently.
+        if (!old.getMovedTo().isEmpty() && repeat(old.getMovedTo())) {
+            records.putPending(old.getMovedTo(), uncertain(old.getMovedTo()).setMovedFrom(path));
+        }
+        return call;
+    }
+
+    /** Makes a target due whose device a call for another path may have changed; returns false if it has had no call to repeat. */
+    private boolean repeat(String path) {
+        boolean repeats = head.has(path) && Handovers.holds(records, path);
+        if (repeats) {
+            makeDue(path);
+        }
+        return repeats;
+    }
+
+    private static Pending.Builder withTried(Pending.Builder pending, ByteString state) {
+        return state.isEmpty() ? pending : pending.setTried(state);
+    }
+
+    private Pending.Builder endedInDoubt(Pending.Builder pending, Assignment call) {
+        ByteString state = call.content();
+        return withTried(
+                pending.clearOpen(),
+                hasOtherSchema(call) ? comparison.resealer().sealed(call.path(), state) : state);
+    }
+
+    /** Records a success for the state that the call was given. The target stays due if the head has another one. */
+    public void succeeded(Assignment call) {
+        Pending old = openFor(call);
+        if (old == null) {
+            return;
+        }
+        String path = call.path();
+        boolean isMove = !call.destination().isEmpty();
+        if (call.isRemoved()
+                && (old.getOpen().getAgain() || (isMove && old.getMovedTo().isEmpty()))) {
+            // The path keeps its device and its states: for a retry, or because the move that spared the device is off.
+            records.putPending(path, Comparison.dueAtOnce(old.toBuilder().clearOpen()));
+            return;
+        }
+        if (call.isRemoved() && !isMove && old.getLeft() > 0 && header.getAdded() >= old.getLeft()) {
+            repeatAdditions(old.getLeft());
+        }
+        if (call.isRemoved() && !old.getMovedTo().isEmpty()) {
+            repeat(old.getMovedTo()); // a node that has moved on has waited only for its last path
+        }
+        settle(call, old);
+    }
+
+    /** Repeats the additions that have overtaken a failing or braked removal, because one of them may be of the same device. */
+    private void repeatAdditions(long sequence) {
+        Stream.concat(
+                        records.results()
+                                .filter(row -> row.getAdded() >= sequence)
+                                .map(Records::path),
+                        records.pending()
+                                .filter(row -> !row.getHasResult() && Records.added(row) >= sequence)
+                                .map(Records::path))
+                .forEach(this::repeat);
+    }
+
+    private void settle(Assignment call, Pending old) {
+        String path = call.path();
+        Result.Builder result = null;
+        if (!call.isRemoved()) {
+            result = digests(call)
+                    .setApplied(Applied.newBuilder()
+                            .setState(call.content())
+                            .setCommit(Comparison.bytes(call.state().commit().id()))
+                            .setTime(now));
+        }
+        boolean isSame = head.isSameFor(path, result);
+        if (result != null && hasOtherSchema(call)) {
+            comparison.resealer().sealCopy(path, result, isSame);
+        }
+        records.putResult(path, result, firstAfter(call));
+
+        Pending.Builder pending =
+                Pending.newBuilder().setRemoved(old.getRemoved()).setCountsAsRemoval(old.getCountsAsRemoval());
+        Handovers.carryOver(call, old, pending);
+        pending.setLeft(pending.getRemoved() || pending.getVacates() ? old.getLeft() : 0);
+        boolean isHalfDone = call.isRemoved() && old.getVacates();
+        boolean repeats = old.getOpen().getAgain();
+        if (repeats || isHalfDone || old.getTakeBack() >= firstAfter(call)) {
+            pending.setTakeBack(old.getTakeBack());
+        }
+        if (!isSame) {
+            comparison.hurry(pending, path, result, firstAfter(call));
+        }
+        if (repeats) {
+            pending.setUncertain(true);
+        }
+        if (repeats || isHalfDone || (isSame && Handovers.isInvolved(pending))) {
+            pending.setSince(old.getSince()).setSinceTime(old.getSinceTime());
+        } else if (!isSame) {
+            comparison.dueSince(pending, path, result, firstAfter(call));
+        }
+        records.putPending(path, isSame && !pending.getUncertain() && !Handovers.isInvolved(pending) ? null : pending);
+    }
+
+    /**
+     * Records a failure. The target is due at once if it has changed since the call began.
+     *
+     * @param backoff the time until the next call; null for a permanent failure
+     * @param isOfDevice false for an outage or damage of the store, which must not engage the brake
+     */
+    public void failed(Assignment call, String error, @Nullable Duration backoff, boolean isOfDevice) {
+        Pending old = openFor(call);
+        if (old == null) {
+            return;
+        }
+        Result.Builder result = digests(call).setFailed(true);
+        Result last = records.result(call.path());
+        if (last != null && last.hasApplied()) {
+            result.setApplied(last.getApplied().toBuilder().clearReads().addAllReads(Records.appliedReads(last)));
+        }
+        Pending.Builder pending = endedInDoubt(withError(old, call, error), call);
+        pending.setCountsAsFailure(isOfDevice ? pending.getCountsAsFailure() : old.getCountsAsFailure());
+        if (backoff == null) {
+            pending.setRefusedBefore(firstAfter(call));
+        }
+        if (old.getOpen().getAgain()
+                || !head.isSameFor(old.getVacates() ? Read.ABSENT : head.digest(call.path()), result)
+                || !call.destination().equals(old.getMovedTo())
+                || (old.getTakeBack() > 0 && old.getTakeBack() >= firstAfter(call))) {
+            comparison.hurry(pending, call.path(), result, firstAfter(call));
+            Comparison.dueAtOnce(pending);
+        } else if (backoff == null) {
+            pending.setWaits(true);
+        } else {
+            pending.setNextTry(now + TimeUnit.MICROSECONDS.convert(backoff));
+        }
+        records.putResult(call.path(), result, firstAfter(call));
+        records.putPending(call.path(), pending);
+    }
+
+    /** Records the error of a call that is past its time-out, and has not ended. */
+    public void overdue(Assignment call, String error) {
+        Pending old = openFor(call);
+        if (old != null) {
+            records.putPending(call.path(), withError(old, call, error));
+        }
+    }
+
+    /** Makes the target of a call due again whose result does not count: it may have overwritten what a later call applied. */
+    public void abandoned(Assignment call) {
+        Pending.Builder pending = uncertain(call.path());
+        if (openFor(call) != null) {
+            endedInDoubt(pending, call);
+        } else if (repeatsAtNewPath(call) && !head.has(call.path())) {
+            return; // a further removal would wipe the device
+        }
+        records.putPending(call.path(), pending.setSince(Math.min(pending.getSince(), firstAfter(call))));
+        makeDue(call.path());
+    }
+
+    /** Makes the present path of a late call's device due; returns false if the device has not moved. */
+    private boolean repeatsAtNewPath(Assignment call) {
+        String then = call.destination().isEmpty() ? call.path() : call.destination();
+        String path = comparison.whereIs(then, call.state().commit());
+        boolean hasMoved = !path.equals(Lineage.GONE) && !path.equals(call.path());
+        if (hasMoved) {
+            repeat(path);
+        }
+        return hasMoved;
+    }
+
+    /** Returns assignments for observing the next applied or drifted targets after a path, which may be empty. */
+    public List<Assignment> observations(String after, int limit, Predicate<String> isBusy) {
+        return records.results("", after)
+                .filter(row -> isObservable(Records.path(row)) && !isBusy.test(Records.path(row)))
+                .limit(limit)
+                .map(row -> new Assignment(
+                        ledger,
+                        head,
+                        Records.path(row),
+                        row,
+                        Pending.getDefaultInstance(),
+                        new Assignment.Attempt(0, 0, false)))
+                .toList();
+    }
+
+    /**
+     * Records what an observation found, unless the target has become due meanwhile.
+     *
+     * @param drift the difference; null for none
+     */
+    public void observed(Assignment observation, @Nullable String drift, boolean repairs) {
+        String path = observation.path();
+        if (!isObservable(path) || records.result(path) == null) {
+            return;
+        }
+        if (drift == null) {
+            records.putPending(path, null);
+        } else if (repairs) {
+            makeDue(path);
+        } else {
+            records.putPending(
+                    path, uncertain(path).setWaits(true).setDrifted(true).setError(recordable(observation, drift)));
+        }
+    }
+
+    /** Returns whether garbage is to be collected now, and notes that. An idle reconciler leaves none. */
+    public boolean beginsCollection() {
+        boolean isDue = Math.abs(now - header.getCollected()) >= COLLECTION_MICROS
+                || header.getUncollected() >= Math.max(COLLECTION_CALLS_MIN, 2 * records.resultCount());
+        if (!isDue || !records.isEdited()) {
+            return false;
+        }
+        header.setCollected(now).clearUncollected();
+        return true;
+    }
+
+    /** Makes a target due at once, whatever the tree does next and however its open call ends. */
+    void makeDue(String path) {
+        Pending.Builder pending = Comparison.dueAtOnce(uncertain(path));
+        if (pending.hasOpen()) {
+            pending.getOpenBuilder().setAgain(true);
+        }
+        records.putPending(path, pending);
+    }
+
+    Records records() {
+        return records;
+    }
+
+    CommitState head() {
+        return head;
+    }
+
+    private Pending.Builder uncertain(String path) {
+        Pending old = records.pending(path);
+        Pending.Builder pending = old != null
+                ? old.toBuilder()
+                : Pending.newBuilder()
+                        .setSince(head.commit().sequence())
+                        .setSinceTime(now)
+                        .setRemoved(head.digest(path).isEmpty());
+        return pending.setUncertain(true);
+    }
+
+    private boolean isObservable(String path) {
+        Pending pending = records.pending(path);
+        return pending == null || pending.getDrifted();
+    }
+
+    /** Returns the target of a call; null if the call is recorded already, or a later one has begun. */
+    private @Nullable Pending openFor(Assignment call) {
+        Pending pending = records.pending(call.path());
+        return pending != null
+                        && pending.getOpen().getNumber() == call.attempt().number()
+                ? pending
+                : null;
+    }
+
+    private String recordable(Assignment call, String text) {
+        return comparison.resealer().error(text, call.state().commit().schema());
+    }
+
+    private Pending.Builder withError(Pending old, Assignment call, String error) {
+        return old.toBuilder()
+                .setError(recordable(call, error))
+                .setLastAttempt(now)
+                .setCountsAsFailure(old.getCountsAsFailure() || old.getError().isEmpty());
+    }
+
+    private Result.Builder digests(Assignment call) {
+        Result.Builder result = call.digests();
+        if (hasOtherSchema(call) && firstAfter(call) > 0) {
+            comparison
+                    .resealer()
+                    .translateDigests(call.path(), result, call.state().commit().sequence());
+        }
+        return result;
+    }
+
+    private boolean hasOtherSchema(Assignment call) {
+        return !Objects.equals(call.state().commit().schema(), head.commit().schema());
+    }
+
+    /** Returns the sequence after that of a call's commit; 0 if the head does not descend from that commit. */
+    private long firstAfter(Assignment call) {
+        CommitObject given = call.state().commit();
+        return call.state().birth() == head.birth() ? given.sequence() + 1 : 0;
+    }
+}

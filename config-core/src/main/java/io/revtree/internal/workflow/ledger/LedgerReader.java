@@ -1,0 +1,133 @@
+package io.revtree.internal.workflow.ledger;
+
+import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.store.BlobId;
+import java.time.Instant;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The reader of one reconciler's records for operators. It keeps its last report, since a page asks again and again. Thread-safe. */
+final class LedgerReader {
+
+    /** A collection can delete the state that is being read. */
+    private static final int READS_MAX = 5;
+
+    /** The holder of the lease, if it is alive, and when one last changed the lease. */
+    record Holder(@Nullable String instance, @Nullable Instant lastSeen) {}
+
+    /** A report, and all that it was computed from. */
+    private record Known(BlobId records, BlobId head, boolean isCopy, LedgerReport report) {}
+
+    private final Repository repository;
+    private final String name;
+    private final BiFunction<String, String, Ledger> ledgers;
+    private final Supplier<RuntimeException> unknown;
+    private final SideBranch side;
+    private final LeaseRef lease;
+
+    private volatile @Nullable Ledger ledger;
+    private volatile @Nullable Known known;
+
+    /**
+     * Prepares to read, without asking the store.
+     *
+     * @param ledgers returns the ledger for a pattern and a branch
+     * @param unknown returns the exception for a reconciler without records
+     */
+    LedgerReader(
+            Repository repository,
+            String name,
+            BiFunction<String, String, Ledger> ledgers,
+            Supplier<RuntimeException> unknown) {
+        this.repository = repository;
+        this.name = name;
+        this.ledgers = ledgers;
+        this.unknown = unknown;
+        this.side = Ledger.sideBranch(repository, name);
+        this.lease = Ledger.lease(repository, name);
+    }
+
+    SideBranch side() {
+        return side;
+    }
+
+    LeaseRef lease() {
+        return lease;
+    }
+
+    /** Returns the ledger for the pattern and the branch that are recorded now. */
+    Ledger ledger() {
+        return ledger(read());
+    }
+
+    /** Answers a question from the newest records and the newest head. */
+    <T> T ask(BiFunction<LedgerReport, Holder, T> question) {
+        for (int reads = 1; ; reads++) {
+            try {
+                Records records = read();
+                LeaseRef.Sighting seen = lease.read();
+                Holder holder =
+                        seen == null ? new Holder(null, null) : new Holder(lease.livingHolder(seen), seen.lastChange());
+                return question.apply(report(records, seen == null), holder);
+            } catch (CorruptObjectException e) {
+                known = null;
+                if (reads == READS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Records read() {
+        Tree tree = side.read();
+        Records records = tree == null ? null : new Records(tree);
+        if (records == null || !records.isRegistered()) {
+            throw unknown.get();
+        }
+        return records;
+    }
+
+    private Ledger ledger(Records records) {
+        Ledger same = ledger;
+        if (same == null || !same.isFor(records)) {
+            Header.Builder header = records.header();
+            same = ledgers.apply(header.getPattern(), header.getBranch());
+            ledger = same;
+        }
+        return same;
+    }
+
+    private LedgerReport report(Records records, boolean isCopy) {
+        Ledger of = ledger(records);
+        try {
+            BranchHead head = of.refresh();
+            Known last = known;
+            if (last != null
+                    && last.records.equals(records.storedId())
+                    && last.head.equals(head.commit().id())
+                    && last.report.isComplete()
+                    && last.isCopy == isCopy) {
+                return last.report;
+            }
+            if (isCopy) {
+                Ledger.markAsCopy(records, repository.now());
+            }
+            CommitState state = of.compare(records, head).head();
+            LedgerReport report = new LedgerReport(name, records, state, null);
+            known = new Known(records.storedId(), state.commit().id(), isCopy, report);
+            return report;
+        } catch (CorruptObjectException e) {
+            throw e;
+        } catch (ConfigException e) {
+            return new LedgerReport(name, records, null, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,358 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.FaultKind;
+import io.revtree.InvalidNameException;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.refs.RefName;
+import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.log.VisibleCommits;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.status.Arrival;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import io.revtree.status.Unsent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The reconcilers of an open tree, by their records in the store. Thread-safe. */
+public final class Ledgers implements Reconcilers {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
+
+    private static final String HEADS = HeadRef.PREFIX + SideRefs.RECONCILER;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    private final Repository repository;
+    private final Branches branches;
+    private final Ledger.Views views;
+    private final Map<String, LedgerReader> readers;
+
+    /** The nodes that exist as targets for the caller. */
+    private final NodeSet visible;
+
+    private volatile Ledger.Merges merges = Map::of;
+
+    public Ledgers(Repository repository, Branches branches, Ledger.Views views) {
+        this(repository, branches, views, new ConcurrentHashMap<>(), NodeSet.ALL);
+    }
+
+    private Ledgers(
+            Repository repository,
+            Branches branches,
+            Ledger.Views views,
+            Map<String, LedgerReader> readers,
+            NodeSet visible) {
+        this.readers = readers;
+        this.visible = visible;
+        this.repository = repository;
+        this.branches = branches;
+        this.views = views;
+    }
+
+    /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
+    public Reconcilers within(NodeSet nodes) {
+        Ledgers part = new Ledgers(repository, branches, views, readers, nodes);
+        part.traceThrough(merges);
+        return part;
+    }
+
+    /** Lets moves be traced through merges with a deadline. Call it before any other method. */
+    public void traceThrough(Ledger.Merges source) {
+        merges = source;
+    }
+
+    private LedgerReport shown(LedgerReport report) {
+        return report.within(
+                visible,
+                () -> branches.open(repository.settings().branch()).head().tree());
+    }
+
+    private VisibleTargets targets(LedgerEdit edit) {
+        return visible == NodeSet.ALL
+                ? VisibleTargets.ALL
+                : new VisibleTargets(visible.root(edit.head().tree()));
+    }
+
+    /** Checks the description of a reconciler, and creates its records unless they exist. */
+    public Ledger register(String name, String pattern, String branch, Class<? extends Message> type) {
+        repository.checkOpen();
+        if (!NAME.matcher(name).matches()) {
+            throw new InvalidNameException(
+                    "'" + RefName.shown(name) + "' cannot name a reconciler; use up to 64 letters,"
+                            + " digits, dots, hyphens and underscores, beginning with a letter or a digit");
+        }
+        TargetPattern targets = TargetPattern.parse(pattern);
+        Tree tree = branches.open(branch).refresh().tree();
+        targets.check(tree);
+        targets.checkType(tree, type);
+        Ledger ledger = new Ledger(repository, branches, views, merges, name, targets.toString(), branch);
+        ledger.register();
+        return ledger;
+    }
+
+    /**
+     * Checks that a reconciler can confirm the commits of a branch.
+     *
+     * @throws ReconcilerException if there is no such reconciler, or it follows another branch
+     */
+    public void checkWorksOn(String name, String branch) {
+        String own = reader(name).ledger().branch();
+        if (!own.equals(branch)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the reconciler " + name + " follows the branch " + own + ", so it never applies a commit on "
+                            + branch + "; commit on " + own + ", or confirm by hand");
+        }
+    }
+
+    /**
+     * Returns the state of the targets that a commit made due, by the newest records and the newest head. It never writes. A reconciler
+     * that was forgotten or cannot work has neither applied nor failed anything.
+     */
+    public Progress progress(String name, CommitObject commit) {
+        try {
+            return reader(name).ask((report, holder) -> report.progress(repository, commit, branches.deadlines()));
+        } catch (ReconcilerException e) {
+            return Progress.UNKNOWN;
+        }
+    }
+
+    /**
+     * Brings the records of a branch's reconcilers to its head, after a commit that they must see before it can be pruned: one with a
+     * new schema, which may seal secrets anew, or one that takes another back. A failure is only logged.
+     */
+    public void follow(String branch) {
+        follow(branch::equals);
+    }
+
+    /** Does the same for all branches before a prune, which may drop the commits by which moves are recognised. */
+    public void followAll() {
+        follow(branch -> true);
+    }
+
+    private void follow(Predicate<String> isFollowed) {
+        try {
+            for (String name : names()) {
+                follow(isFollowed, name);
+            }
+        } catch (RuntimeException e) {
+            if (!repository.isClosed()) {
+                LOG.warn(
+                        "The records of reconcilers, with any old secrets, stay as they are until they run: {}",
+                        e.toString());
+            }
+        }
+    }
+
+    private void follow(Predicate<String> isFollowed, String name) {
+        try {
+            Ledger ledger = reader(name).ledger();
+            if (isFollowed.test(ledger.branch())) {
+                Agenda unused = ledger.edit(true, edit -> {});
+            }
+        } catch (ConfigException e) {
+            LOG.warn("The records of the reconciler {} do not follow its branch: {}", name, e.getMessage());
+        }
+    }
+
+    @Override
+    public List<ReconcilerStatus> list() {
+        List<ReconcilerStatus> all = new ArrayList<>();
+        List<String> names = names();
+        readers.keySet().retainAll(names);
+        for (String name : names) {
+            try {
+                all.add(status(name));
+            } catch (ReconcilerException e) {
+                // It is being registered or forgotten.
+            } catch (CorruptObjectException e) {
+                String problem = "its records or its targets are damaged; run revtree verify"
+                        + (visible == NodeSet.ALL ? ": " + e.getMessage() : "");
+                all.add(new ReconcilerStatus(name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public ReconcilerStatus status(String name) {
+        return reader(name)
+                .ask((report, holder) ->
+                        shown(report).status(holder.instance(), holder.lastSeen(), repository.writeProblem()));
+    }
+
+    @Override
+    public List<TargetStatus> targets(String name, TargetQuery query) {
+        return reader(name).ask((report, holder) -> shown(report).targets(query, holder.instance() != null));
+    }
+
+    @Override
+    public @Nullable TargetStatus target(String name, String path) {
+        return reader(name)
+                .ask((report, holder) -> Optional.ofNullable(shown(report).target(path, holder.instance() != null)))
+                .orElse(null);
+    }
+
+    @Override
+    public Unsent unsent(String name, String path) {
+        return reader(name).ask((report, holder) -> shown(report).unsent(path));
+    }
+
+    @Override
+    public List<Arrival> arrivals(String name, List<String> revisions) {
+        LedgerReader reader = reader(name);
+        // They are resolved first, so that the head of the report is not older.
+        List<CommitObject> commits = revisions.stream().map(repository::find).toList();
+        return reader.ask(
+                (report, holder) -> shown(report).arrivals(repository, commits, this::isShown, branches.deadlines()));
+    }
+
+    /** Returns whether the caller sees any of a commit's change. */
+    private boolean isShown(CommitObject commit) {
+        Commit shown = new VisibleCommits(visible).of(repository, commit);
+        return !shown.equals(shown.withPlaceOnly());
+    }
+
+    @Override
+    public long retry(String name, String path) {
+        AtomicLong count = new AtomicLong();
+        Agenda unused = toEdit(name).edit(false, edit -> {
+            String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
+            List<String> targets = targets(edit).targetsAt(edit.records(), place, "", false, Long.MAX_VALUE);
+            if (targets.isEmpty()) {
+                throw LedgerReport.notATarget(name, edit.records(), place);
+            }
+            targets.forEach(edit::makeDue);
+            count.set(targets.size());
+        });
+        return count.get();
+    }
+
+    @Override
+    public long retryAll(String name) {
+        AtomicLong count = new AtomicLong();
+        Agenda unused = toEdit(name).edit(false, edit -> {
+            VisibleTargets own = targets(edit);
+            List<Pending> failed = edit.records()
+                    .pending()
+                    .filter(row -> !row.getError().isEmpty() && own.has(Records.path(row)))
+                    .toList();
+            failed.stream().map(Records::path).forEach(edit::makeDue);
+            count.set(failed.size());
+        });
+        return count.get();
+    }
+
+    @Override
+    public void pause(String name, String author) {
+        CommitInfo.checkAuthor(author);
+        toEdit(name)
+                .commit(records ->
+                        records.header().setPause(Header.Pause.OPERATOR).setPausedBy(author));
+    }
+
+    @Override
+    public void resume(String name) {
+        toEdit(name).commit(records -> {
+            Header.Pause pause = records.header().getPause();
+            if (pause == Header.Pause.NONE) {
+                return;
+            }
+            // Only the pause of their own brake has told the operator about the removals.
+            records.pending()
+                    .forEach(row -> records.putPending(
+                            Records.path(row),
+                            row.toBuilder()
+                                    .clearCountsAsFailure()
+                                    .setCountsAsRemoval(row.getCountsAsRemoval() && pause != Header.Pause.REMOVALS)));
+            records.header().clearPause().clearPausedBy();
+        });
+    }
+
+    @Override
+    public void forget(String name) {
+        LedgerReader reader = reader(name);
+        LeaseRef.Sighting seen = reader.lease().read();
+        String instance = seen == null ? null : reader.lease().provenHolder(seen);
+        if (instance != null) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT, "the reconciler " + name + " is running (" + instance + "); stop it first");
+        }
+        if (!reader.side().delete()) {
+            throw unknown(name);
+        }
+        if (seen != null) {
+            reader.lease().delete(seen);
+        }
+        readers.remove(name);
+    }
+
+    private List<String> names() {
+        repository.checkOpen();
+        return repository.store().listRefs(HEADS).keySet().stream()
+                .map(ref -> ref.substring(HEADS.length()))
+                .sorted()
+                .toList();
+    }
+
+    private LedgerReader reader(String name) {
+        repository.checkOpen();
+        LedgerReader known = readers.get(name);
+        if (known != null) {
+            return known;
+        }
+        if (!NAME.matcher(name).matches() || repository.store().readRef(HEADS + name) == null) {
+            throw unknown(name);
+        }
+        BiFunction<String, String, Ledger> ledgers =
+                (pattern, branch) -> new Ledger(repository, branches, views, merges, name, pattern, branch);
+        return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, ledgers, () -> unknown(name)));
+    }
+
+    /** Returns a ledger in which a copy of the tree has been noted, so that no later note undoes an edit. */
+    private Ledger toEdit(String name) {
+        LedgerReader reader = reader(name);
+        Ledger ledger = reader.ledger();
+        if (reader.lease().read() == null) {
+            ledger.register();
+        }
+        return ledger;
+    }
+
+    private ReconcilerException unknown(String name) {
+        List<String> others =
+                names().stream().filter(other -> !other.equals(name)).limit(10).toList();
+        return new ReconcilerException(
+                FaultKind.NOT_FOUND,
+                "there is no reconciler '" + RefName.shown(name) + "'; "
+                        + (others.isEmpty()
+                                ? "none has been started on this tree"
+                                : "there are " + String.join(", ", others)));
+    }
+}

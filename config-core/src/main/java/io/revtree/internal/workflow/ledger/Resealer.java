@@ -1,0 +1,130 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.internal.check.secrets.CopySealer;
+import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.DetachedNode;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.store.BlobId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Carries results across a rekeying or the marking of a secret. Such a commit changes sealed texts and no value, so it makes no target
+ * due, and the records must not keep what it replaced. Not thread-safe.
+ */
+final class Resealer {
+
+    private final Repository repository;
+    private final Timeline timeline;
+
+    private boolean hasSealed;
+
+    Resealer(Repository repository, Timeline timeline) {
+        this.repository = repository;
+        this.timeline = timeline;
+    }
+
+    /** Replaces each digest that was true before a resealing after a sequence by the one that is true after it. */
+    void translateDigests(String path, Result.Builder result, long sequence) {
+        try {
+            for (Step step : timeline.resealingsAfter(sequence)) {
+                if (result.getDigest().equals(step.before().digest(path))) {
+                    result.setDigest(translated(result.getDigest(), step.after().digest(path)));
+                }
+                translate(result.getReadsBuilderList(), step);
+                if (result.hasApplied()) {
+                    translate(result.getAppliedBuilder().getReadsBuilderList(), step);
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The target becomes due, which is safe.
+        }
+    }
+
+    /** No success may have the digest of damage, or later damaged states would count as applied. */
+    private static ByteString translated(ByteString old, ByteString next) {
+        return next.equals(Read.DAMAGED) ? old : next;
+    }
+
+    private static void translate(List<ReadDigest.Builder> reads, Step step) {
+        for (ReadDigest.Builder read : reads) {
+            if (!new Read(read.getRead()).isOfReferences() && step.before().isSame(read.build())) {
+                read.setDigest(translated(read.getDigest(), step.after().digest(new Read(read.getRead()))));
+            }
+        }
+    }
+
+    /**
+     * Gives the applied state of a result the sealing of the head.
+     *
+     * @param isApplied true if the head has that state, whose texts then need no key
+     */
+    void sealCopy(String path, Result.Builder result, boolean isApplied) {
+        CommitState head = timeline.head();
+        TreeSecrets secrets = repository.secrets().of(head.commit().schema());
+        if (secrets == null || !result.hasApplied()) {
+            return;
+        }
+        ByteString old = result.getApplied().getState();
+        ByteString fresh =
+                isApplied ? head.unlessDamaged(() -> head.content(path), ByteString.EMPTY) : ByteString.EMPTY;
+        ByteString sealed = fresh.isEmpty() ? sealed(secrets, path, old) : fresh;
+        hasSealed |= !sealed.equals(old);
+        result.getAppliedBuilder().setState(sealed);
+    }
+
+    /** Returns a pending target of an earlier schema with the sealing of the head. */
+    Pending.Builder sealed(Pending row, BlobId schema) {
+        String path = Records.path(row);
+        Pending.Builder next =
+                row.toBuilder().setTried(sealed(path, row.getTried())).clearStrays();
+        row.getStraysList().forEach(stray -> next.addStrays(sealed(path, stray)));
+        return row.getError().isEmpty() ? next : next.setError(error(row.getError(), schema));
+    }
+
+    /** Returns a copy of a target with the sealing of the head. */
+    ByteString sealed(String path, ByteString content) {
+        TreeSecrets secrets = repository.secrets().of(timeline.head().commit().schema());
+        ByteString sealed = secrets == null || content.isEmpty() ? content : sealed(secrets, path, content);
+        hasSealed |= !sealed.equals(content);
+        return sealed;
+    }
+
+    private ByteString sealed(TreeSecrets secrets, String path, ByteString content) {
+        var tree = timeline.head().tree();
+        CopySealer sealer = new CopySealer(
+                secrets, tree.context().rootType(), repository.settings().keyring());
+        Message sealed = new DetachedNode(tree, ConfigPath.parse(path), content).read(sealer);
+        return Objects.requireNonNull(sealed).toByteString();
+    }
+
+    /** Returns an error of a call under a schema as it may be recorded. It can quote a value that has become a secret since. */
+    String error(String text, BlobId schema) {
+        BlobId now = timeline.head().commit().schema();
+        Set<String> secrets = repository.schemas().read(now).secretFields();
+        try {
+            if (secrets.isEmpty()
+                    || repository.schemas().read(schema).secretFields().containsAll(secrets)) {
+                return text;
+            }
+        } catch (CorruptObjectException e) {
+            // The older schema was collected.
+        }
+        hasSealed = true;
+        return "the text was removed, because secrets have been marked since; retry the target to see a new one";
+    }
+
+    /** Returns whether a copy or an error was replaced, so that the history of the side branch has texts that should go. */
+    boolean hasSealed() {
+        return hasSealed;
+    }
+}

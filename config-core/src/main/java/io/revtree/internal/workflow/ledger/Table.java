@@ -1,0 +1,116 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.Message;
+import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.tree.node.Container;
+import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.prolly.Difference;
+import io.revtree.internal.tree.prolly.MapEntry;
+import io.revtree.internal.tree.walk.LazyStreams;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One container below the root of a side branch, as a sorted map from texts to records. Only reads are thread-safe. */
+final class Table<M extends Message> {
+
+    private final ChildField field;
+    private final Class<M> type;
+    private final Node empty;
+    private final Container stored;
+
+    private Container rows;
+
+    Table(Tree tree, int fieldNumber, Class<M> type) {
+        this.field = Objects.requireNonNull(tree.root().type().child(fieldNumber));
+        this.type = type;
+        this.empty = tree.context().unset(field.type());
+        this.stored = tree.root().containerOrEmpty(field);
+        this.rows = stored;
+    }
+
+    static Key key(String text) {
+        return Key.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    long size() {
+        return rows.size();
+    }
+
+    @Nullable
+    M get(String key) {
+        return row(rows.get(key(key)));
+    }
+
+    /** Sets a record, whose key field must have the given key; null removes it. */
+    void put(String key, @Nullable M row) {
+        Key at = key(key);
+        Node old = rows.get(at);
+        if (row == null) {
+            rows = old == null ? rows : rows.remove(at, null);
+            return;
+        }
+        Node node = empty.withOwn(row.toByteArray());
+        if (old == null) {
+            rows = rows.insert(at, node, null);
+        } else if (!old.ownEquals(node)) {
+            rows = rows.replace(at, node, null);
+        }
+    }
+
+    /** Returns all records by key. Later edits do not show in this lazy stream. */
+    Stream<M> all() {
+        return rows(LazyStreams.of(rows.entries(null)));
+    }
+
+    /** Returns the records whose keys begin with a prefix and are greater than a text, as {@link #all} does. */
+    Stream<M> range(String prefix, String after) {
+        Key first = key(prefix);
+        Key last = key(after);
+        if (last.compareTo(first) >= 0) {
+            return within(first, last);
+        }
+        return Stream.concat(Stream.ofNullable(get(prefix)), within(first, first));
+    }
+
+    private Stream<M> within(Key prefix, Key after) {
+        return rows(
+                LazyStreams.of(rows.entries(after)).takeWhile(row -> row.key().startsWith(prefix)));
+    }
+
+    /** Returns the first record whose key begins with a prefix and is greater than a text; null if there is none. */
+    @Nullable
+    M first(String prefix, String after) {
+        Key first = key(prefix);
+        Iterator<MapEntry<Node>> following = rows.entries(key(after));
+        MapEntry<Node> row = following.hasNext() ? following.next() : null;
+        return row != null && row.key().startsWith(first) ? row(row.value()) : null;
+    }
+
+    /** Passes on the records that differ from those of an earlier table, as the old one and the new one. */
+    void changesSince(@Nullable Table<M> earlier, BiConsumer<@Nullable M, @Nullable M> changes) {
+        Iterator<Difference<Node>> differences = Container.differences(earlier == null ? null : earlier.rows, rows);
+        differences.forEachRemaining(each -> changes.accept(row(each.left()), row(each.right())));
+    }
+
+    boolean isEdited() {
+        return rows != stored;
+    }
+
+    Node writeTo(Node root) {
+        return isEdited() ? root.with(field, rows) : root;
+    }
+
+    private Stream<M> rows(Stream<MapEntry<Node>> entries) {
+        return entries.map(row -> type.cast(row.value().message()));
+    }
+
+    private @Nullable M row(@Nullable Node node) {
+        return node == null ? null : type.cast(node.message());
+    }
+}

@@ -1,0 +1,78 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
+import io.revtree.TypeMismatchException;
+import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.node.PatternScope;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeDiff;
+import io.revtree.internal.tree.walk.NodeWalk;
+import java.util.Iterator;
+import java.util.function.Consumer;
+
+/** The pattern of a reconciler's targets. Children of a container without keys are never targets: a position identifies no device. */
+record TargetPattern(PathPattern pattern) {
+
+    static TargetPattern parse(String text) {
+        PathPattern pattern = PathPattern.parse(text);
+        if (pattern.segments().contains(PathPattern.ANY)) {
+            throw new InvalidPathException(text, "targets cannot be within each other; write * for each key, not **");
+        }
+        return new TargetPattern(pattern);
+    }
+
+    /** Checks that the pattern fits the schema of a tree. Otherwise all targets would seem to be removed. */
+    void check(Tree tree) {
+        if (tree.types(pattern).isEmpty()) {
+            throw new InvalidPathException(toString(), "names a container; end the pattern with /* for its children");
+        }
+        NodeType type = tree.context().rootType();
+        for (Iterator<String> segments = pattern.segments().iterator(); segments.hasNext(); ) {
+            String name = segments.next();
+            ChildField field = type.child(name);
+            if (field == null) {
+                return; // a wildcard
+            }
+            if (!field.name().equals(name)) {
+                throw new InvalidPathException(toString(), name + " is renamed to " + field.name() + "; use that name");
+            }
+            if (field.form() == ChildField.Form.LISTED) {
+                throw new InvalidPathException(
+                        toString(), name + " has no keys, so its children cannot be targets; use the node above it");
+            }
+            if (field.isContainer()) {
+                segments.next(); // the key
+            }
+            type = field.type();
+        }
+    }
+
+    /** Checks that all targets are of a class. */
+    void checkType(Tree tree, Class<? extends Message> wanted) {
+        var matched = tree.types(pattern);
+        for (NodeType type : NodeWalk.typesFrom(tree.context().rootType())) {
+            if (matched.contains(type.descriptor()) && !wanted.isInstance(type.defaultInstance())) {
+                throw new TypeMismatchException(
+                        toString(),
+                        "matches " + type.fullName() + " as "
+                                + type.defaultInstance().getClass().getName() + ", which is not a " + wanted.getName()
+                                + "; give that class, and open the root with a generated message");
+            }
+        }
+    }
+
+    /** Passes on the targets that may differ between two trees of one context. The cost follows the difference. */
+    void differing(Tree from, Tree to, Consumer<String> targets) {
+        Consumer<ConfigPath> paths = path -> targets.accept(path.toString());
+        TreeDiff.between(from, to, PatternScope.ofRoot(pattern, paths));
+    }
+
+    @Override
+    public String toString() {
+        return pattern.toString();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * An open tree: its settings, schemas, history and refs, and what is read from them, such as logs, blame, patches and
- * copies. New commits are made in {@code commit}.
- */
-@NullMarked
-package io.revtree.repository;
-
-import org.jspecify.annotations.NullMarked;

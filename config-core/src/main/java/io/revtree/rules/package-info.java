@@ -1,8 +1,0 @@
-/**
- * The rules that a schema puts on a tree: rules on values, references and unique values. {@link io.revtree.rules.TreeRules}
- * judges a change at a cost that follows its size. The package reads sealed trees, and knows neither commits nor stores.
- */
-@NullMarked
-package io.revtree.rules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The secrets of a tree. {@link io.revtree.secrets.EditSealer} seals them in each edit, before the tree has them, and
- * {@link io.revtree.secrets.Revealer} reveals them in reads. The package knows neither commits nor stores, and leaves
- * encryption to {@link io.revtree.spi.SecretCipher}.
- */
-@NullMarked
-package io.revtree.secrets;
-
-import org.jspecify.annotations.NullMarked;

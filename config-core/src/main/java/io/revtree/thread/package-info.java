@@ -1,8 +1,0 @@
-/**
- * Clock, parking, random numbers, retries and new threads for the core, which a simulation can replace. No other
- * package may park a thread, read a monotonic clock, or draw random numbers that end up in a store.
- */
-@NullMarked
-package io.revtree.thread;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The values inside a node, as their JSON nests them: finding and replacing one by its field path, and comparing two nodes leaf by leaf.
- * Start with {@link io.revtree.value.NestedValue}. The package knows messages and schemas, but not trees.
- */
-@NullMarked
-package io.revtree.value;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.revtree.internal.proto.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.TextFormat;
+import io.revtree.CorruptObjectException;
+import io.revtree.UnreadableTreeException;
+import io.revtree.internal.tree.object.GoldenFile;
+import io.revtree.sample.Gateways;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The stored form of schemas that have options of the tree's owner. */
+class SchemaBodyTest {
+
+    private static final String FILES = """
+            file {
+              name: "t.proto" package: "t" syntax: "proto3"
+              message_type {
+                name: "Root"
+                field { name: "name" number: 1 label: LABEL_OPTIONAL type: TYPE_STRING }
+                field { name: "parts" number: 2 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".t.Root" }
+              }
+            }
+            """;
+
+    private final TreeSchema deep = TreeSchema.compile(
+            TreeSchema.find(TextFormat.parse(FILES, FileDescriptorSet.class), "t.Root"),
+            declaring(OwnerOptions.NONE.withDeepMerge("t.Root", true).withMergeKey("t.Root.parts", "name")));
+
+    SchemaBodyTest() throws TextFormat.ParseException {}
+
+    private static Declarations declaring(OwnerOptions options) {
+        return new Declarations(Map.of(), Map.of(), Map.of(), options, false, false);
+    }
+
+    private static TreeSchema stored(FileDescriptorSet files, String... required) {
+        return TreeSchema.ofStored(new SchemaBody("t.Root", TreeSchema.canonical(files), List.of(required)).encode());
+    }
+
+    @Test
+    void theFormatOfASchemaWithDeepMergesNeverChanges() {
+        GoldenFile.check("schema-deep-merge", deep.storedBody());
+
+        TreeSchema read = TreeSchema.ofStored(deep.storedBody());
+        assertThat(read.isDeepMerge()).isTrue();
+        assertThat(read.storedBody()).isEqualTo(deep.storedBody());
+        assertThat(TreeSchema.isCanonical(deep.storedBody())).isTrue();
+    }
+
+    @Test
+    void annotationsThatAnEarlierReleaseStoredSwitchNothingOnAndBreakNothing() {
+        OwnerOptions unchecked = OwnerOptions.NONE.withDeepMerge("t.Root", true).withMergeKey("t.Root.name", "none");
+
+        TreeSchema read = stored(OwnerAnnotations.write(deep.files(), unchecked));
+
+        assertThat(read.isDeepMerge()).isFalse();
+        assertThat(read.mergeKeys()).isEmpty();
+    }
+
+    @Test
+    void aFeatureOfALaterReleaseAsksForThatRelease() {
+        assertThatThrownBy(() -> stored(deep.files(), "deep_merge", "time_travel"))
+                .isInstanceOf(UnreadableTreeException.class)
+                .hasMessageContainingAll("time_travel", "newer version");
+    }
+
+    @Test
+    void repeatedOrUnusedFeaturesAreDamage() {
+        assertThatThrownBy(() -> stored(deep.files(), "deep_merge", "deep_merge"))
+                .isInstanceOf(CorruptObjectException.class);
+        assertThatThrownBy(() -> stored(OwnerAnnotations.write(deep.files(), OwnerOptions.NONE), "deep_merge"))
+                .isInstanceOf(CorruptObjectException.class);
+    }
+
+    @Test
+    void keysThatCodeDeclaresHoldForGeneratedClasses() {
+        TreeSchema schema = TreeSchema.compile(
+                Gateways.Gateway.getDefaultInstance(),
+                declaring(OwnerOptions.NONE.withMergeKey("sample.gateway.Host.routes", "name")));
+
+        for (TreeSchema each : List.of(schema, TreeSchema.ofStored(schema.storedBody()))) {
+            assertThat(each.mergeKey(Gateways.Host.getDescriptor().findFieldByName("routes")))
+                    .isEqualTo("name");
+            assertThat(each.mergeKey(Gateways.Router.getDescriptor().findFieldByName("hosts")))
+                    .isNull();
+            assertThat(each.required()).isEmpty();
+        }
+    }
+}
