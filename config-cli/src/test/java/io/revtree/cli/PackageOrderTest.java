@@ -22,7 +22,6 @@ class PackageOrderTest {
             CLI + ".terminal",
             CLI + ".format",
             CLI + ".proto",
-            CLI + ".client",
             CLI + ".credentials",
             CLI + ".command",
             CLI + ".login",

@@ -3,12 +3,12 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.linesOf;
 
-import io.revtree.cli.client.LoginRoutes;
 import io.revtree.cli.credentials.IssuerClient;
 import io.revtree.cli.credentials.Login;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.credentials.Tokens;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.service.client.LoginRoutes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

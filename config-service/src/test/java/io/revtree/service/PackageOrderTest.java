@@ -29,6 +29,7 @@ class PackageOrderTest {
             "io.revtree.service",
             "io.revtree.service.summary",
             "io.revtree.service.json",
+            "io.revtree.service.client",
             FILTER,
             REVIEW,
             ROOT);

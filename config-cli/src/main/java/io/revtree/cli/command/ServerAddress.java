@@ -1,11 +1,11 @@
 package io.revtree.cli.command;
 
-import io.revtree.cli.client.Credentials;
-import io.revtree.cli.client.ServerClient;
 import io.revtree.cli.credentials.GivenToken;
 import io.revtree.cli.credentials.SavedLogin;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.TreeHead;
+import io.revtree.service.client.Credentials;
+import io.revtree.service.client.ServerClient;
 import io.revtree.service.value.Arguments;
 import java.time.InstantSource;
 import java.util.function.Consumer;

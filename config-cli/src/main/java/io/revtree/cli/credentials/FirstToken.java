@@ -1,6 +1,6 @@
 package io.revtree.cli.credentials;
 
-import io.revtree.cli.client.Credentials;
+import io.revtree.service.client.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /** The token of a login that is not saved yet. If the server refuses it, the cause lies in the settings of the issuer. */

@@ -1,10 +1,10 @@
 package io.revtree.cli.credentials;
 
-import io.revtree.cli.client.Credentials;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.cli.terminal.UsageFault;
+import io.revtree.service.client.Credentials;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,8 +1,8 @@
 package io.revtree.cli.credentials;
 
-import io.revtree.cli.client.Credentials;
-import io.revtree.cli.client.LoginRoutes;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.service.client.Credentials;
+import io.revtree.service.client.LoginRoutes;
 import io.revtree.service.value.Arguments;
 import io.revtree.store.StoreException;
 import java.time.InstantSource;

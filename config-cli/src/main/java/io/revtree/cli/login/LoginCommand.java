@@ -1,13 +1,13 @@
 package io.revtree.cli.login;
 
-import io.revtree.cli.client.LoginRoutes;
-import io.revtree.cli.client.LoginRoutes.Offer;
 import io.revtree.cli.credentials.FirstToken;
 import io.revtree.cli.credentials.IssuerClient;
 import io.revtree.cli.credentials.Login;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.client.LoginRoutes;
+import io.revtree.service.client.LoginRoutes.Offer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package io.revtree.cli.login;
 
-import io.revtree.cli.client.LoginRoutes;
 import io.revtree.cli.credentials.Login;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
+import io.revtree.service.client.LoginRoutes;
 import io.revtree.store.StoreException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.revtree.cli.login;
 
-import io.revtree.cli.client.LoginRoutes;
 import io.revtree.cli.command.Subcommand;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.client.LoginRoutes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

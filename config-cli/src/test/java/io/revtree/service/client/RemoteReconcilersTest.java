@@ -1,4 +1,4 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

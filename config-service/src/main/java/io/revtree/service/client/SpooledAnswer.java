@@ -1,4 +1,4 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;

@@ -1,8 +1,8 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
-import static io.revtree.cli.client.ServedSite.COMMIT;
-import static io.revtree.cli.client.ServedSite.DRY_RUN;
-import static io.revtree.cli.client.ServedSite.assigning;
+import static io.revtree.service.client.ServedSite.COMMIT;
+import static io.revtree.service.client.ServedSite.DRY_RUN;
+import static io.revtree.service.client.ServedSite.assigning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;

@@ -1,7 +1,7 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
-import static io.revtree.cli.client.ServedSite.COMMIT;
-import static io.revtree.cli.client.ServedSite.assigning;
+import static io.revtree.service.client.ServedSite.COMMIT;
+import static io.revtree.service.client.ServedSite.assigning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;

@@ -1,4 +1,4 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
 import io.revtree.store.HostPort;
 import io.revtree.store.InvalidStoreUrlException;

@@ -1,4 +1,4 @@
-package io.revtree.cli.client;
+package io.revtree.service.client;
 
 import java.io.IOException;
 import java.net.InetAddress;
