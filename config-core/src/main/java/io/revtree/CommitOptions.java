@@ -4,7 +4,7 @@ import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.CommitInfo.Leniency;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.check.secrets.Sealing;
-import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.tree.node.ChangeSearch;
 import io.revtree.internal.tree.node.Guard;
 import io.revtree.internal.tree.node.NodeSet;
@@ -259,7 +259,7 @@ public final class CommitOptions {
     }
 
     /** Returns the keys that a commit may use. */
-    CommitKeys keys(Settings root) {
+    CommitKeys keys(TreeSettings root) {
         return new CommitKeys(root.keyring(), keyLimits);
     }
 
@@ -277,7 +277,7 @@ public final class CommitOptions {
     }
 
     /** Returns the description of a new commit, with defaults for the author and the message. */
-    CommitInfo info(Settings root, String defaultMessage) {
+    CommitInfo info(TreeSettings root, String defaultMessage) {
         return new CommitInfo(
                 TransactionId.random(),
                 authorOr(root.author()),

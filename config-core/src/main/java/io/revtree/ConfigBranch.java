@@ -12,7 +12,7 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.commit.write.BranchWriter;
 import io.revtree.internal.commit.write.PreparedMerge;
 import io.revtree.internal.commit.write.PreparedPatch;
@@ -72,7 +72,7 @@ public class ConfigBranch extends TreeEditor {
         this.branch = branch;
         this.watches = watches;
         this.options = options;
-        Settings settings = repository.settings();
+        TreeSettings settings = repository.settings();
         this.writer = new BranchWriter(
                 repository, branch, options.keys(settings), message -> options.info(settings, message));
         this.transactions = new RetriedTransaction(repository, branch, options);

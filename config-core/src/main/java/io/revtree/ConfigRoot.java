@@ -9,10 +9,10 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.HistorySearch;
 import io.revtree.internal.commit.repository.MetaRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.Tags;
 import io.revtree.internal.commit.repository.TreeCopier;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
@@ -203,7 +203,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     public static boolean upgrade(KvStore store) {
         boolean upgraded = new MetaRef(store).upgrade();
         try {
-            new HistoryIndex(new TreeOpener(store, Settings.standard()).load(null), SpanSizes.STANDARD).complete();
+            new HistoryIndex(new TreeOpener(store, TreeSettings.standard()).load(null), SpanSizes.STANDARD).complete();
         } catch (CorruptObjectException e) {
             // A tree that is too damaged to be opened is upgraded too; a collection builds its index after the repair.
         }
@@ -975,7 +975,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
         private final KvStore store;
         private final @Nullable Schema schema;
-        private Settings settings = Settings.standard();
+        private TreeSettings settings = TreeSettings.standard();
         private SpanSizes spanSizes = SpanSizes.STANDARD;
         private boolean keepsDeadlines;
 

@@ -26,8 +26,8 @@ import io.revtree.internal.tree.node.PartialEdit;
 import io.revtree.internal.tree.node.Projection;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.status.Deadline;
 import java.util.ArrayList;
 import java.util.List;
@@ -304,7 +304,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             if (old == null || !(worktree.filter() instanceof EditSealer sealer)) {
                 return then.read(at, 0);
             }
-            NodePlace node = NodePlace.of(then, at);
+            LazyPath node = LazyPath.of(then, at);
             sealer.secrets().in(node, old).forEach(sealer.sealing()::noteRecalled);
             return old.type().parse(mergerFor(from).carried(new NodePair(node, tree().find(at), old)));
         });

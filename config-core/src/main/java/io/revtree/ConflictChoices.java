@@ -29,13 +29,14 @@ public final class ConflictChoices {
      *
      * @param field the steps of a field path, each in one spelling; none for the whole node
      */
-    private record Place(ConfigPath path, List<FieldPath.Step> field) {
+    private record FieldAddress(ConfigPath path, List<FieldPath.Step> field) {
 
-        static Place of(ConfigPath path, FieldPath field) {
-            return new Place(path, field.steps().stream().map(Place::spelled).toList());
+        static FieldAddress of(ConfigPath path, FieldPath field) {
+            return new FieldAddress(
+                    path, field.steps().stream().map(FieldAddress::spelled).toList());
         }
 
-        static Place of(Conflict conflict) {
+        static FieldAddress of(Conflict conflict) {
             return of(ConfigPath.parse(conflict.path()), FieldPath.parse(conflict.field()));
         }
 
@@ -47,7 +48,7 @@ public final class ConflictChoices {
         }
 
         /** Returns whether a conflict is here or below. A list of children conflicts as a field of the node above. */
-        boolean includes(Place conflict) {
+        boolean includes(FieldAddress conflict) {
             if (!field.isEmpty()) {
                 return path.equals(conflict.path) && new FieldPath(conflict.field).startsWith(new FieldPath(field));
             }
@@ -64,7 +65,7 @@ public final class ConflictChoices {
     }
 
     /** One way to read a choice. */
-    private record Reading(Choice choice, Place place) {
+    private record Reading(Choice choice, FieldAddress place) {
 
         InvalidPathException refusal(String problem) {
             String shown = place.field.isEmpty() ? place.path.toString() : choice.place;
@@ -140,7 +141,7 @@ public final class ConflictChoices {
     public Function<Conflict, MergeChoice> in(ConfigSnapshot tree, Supplier<ConfigPreview> undecided) {
         List<List<Reading>> all =
                 choices.stream().map(choice -> readings(choice, tree)).toList();
-        Map<Place, MergeChoice> sides = new HashMap<>();
+        Map<FieldAddress, MergeChoice> sides = new HashMap<>();
         for (Reading reading : all.stream().flatMap(List::stream).toList()) {
             if (sides.computeIfAbsent(reading.place, place -> reading.choice.side) != reading.choice.side) {
                 throw reading.refusal("both sides are chosen for this place; give one of them");
@@ -152,14 +153,15 @@ public final class ConflictChoices {
                 || (preview.conflicts().isEmpty() && preview.changes().isEmpty())) {
             return decide(all.stream().flatMap(List::stream).toList());
         }
-        List<Place> conflicts = preview.conflicts().stream().map(Place::of).toList();
+        List<FieldAddress> conflicts =
+                preview.conflicts().stream().map(FieldAddress::of).toList();
         return decide(all.stream()
                 .map(readings -> deciding(readings, conflicts, preview))
                 .toList());
     }
 
     /** Returns the first reading of a choice that has a conflict, or refuses the choice. */
-    private static Reading deciding(List<Reading> readings, List<Place> conflicts, ConfigPreview undecided) {
+    private static Reading deciding(List<Reading> readings, List<FieldAddress> conflicts, ConfigPreview undecided) {
         for (Reading reading : readings) {
             if (reading.place.length() == 0 || conflicts.stream().anyMatch(reading.place::includes)) {
                 return reading;
@@ -174,7 +176,7 @@ public final class ConflictChoices {
     }
 
     /** Returns the first places of conflicts: those in the fields of a node if a choice names a field of it, or else the nodes. */
-    private static String shown(List<Conflict> conflicts, Place chosen) {
+    private static String shown(List<Conflict> conflicts, FieldAddress chosen) {
         List<Conflict> near = conflicts.stream()
                 .filter(conflict -> chosen.field.isEmpty()
                         ? conflict.field().contains("[")
@@ -197,7 +199,7 @@ public final class ConflictChoices {
         List<Reading> readings = new ArrayList<>();
         ConfigException fault = null;
         try {
-            readings.add(new Reading(choice, new Place(tree.canonicalPath(text), List.of())));
+            readings.add(new Reading(choice, new FieldAddress(tree.canonicalPath(text), List.of())));
             if (!text.contains(" ") || tree.exists(text)) {
                 return readings;
             }
@@ -211,7 +213,7 @@ public final class ConflictChoices {
                 ConfigPath node = tree.canonicalPath(text.substring(0, blank));
                 FieldPath field = FieldPath.parse(text.substring(blank + 1));
                 if (!field.steps().isEmpty()) {
-                    readings.add(whole, new Reading(choice, Place.of(node, field)));
+                    readings.add(whole, new Reading(choice, FieldAddress.of(node, field)));
                 }
             } catch (NodeNotFoundException | InvalidPathException e) {
                 fault = i == 0 ? e : fault;
@@ -228,7 +230,7 @@ public final class ConflictChoices {
                 .sorted(Comparator.comparing(reading -> -reading.place.length()))
                 .toList();
         return conflict -> {
-            Place place = Place.of(conflict);
+            FieldAddress place = FieldAddress.of(conflict);
             return longestFirst.stream()
                     .filter(reading -> reading.place.includes(place))
                     .findFirst()

@@ -9,8 +9,8 @@ import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
@@ -46,7 +46,7 @@ class DamagedRecordsTest {
     }
 
     private Repository repository() {
-        return new TreeOpener(store, Settings.standard()).load(null);
+        return new TreeOpener(store, TreeSettings.standard()).load(null);
     }
 
     private SideBranch side(String name) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.SideRefs;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.io.IOException;
@@ -51,7 +51,8 @@ class EarlierProgramTest {
     }
 
     private SideBranch side(String name) {
-        return new SideBranch(new TreeOpener(store, Settings.standard()).load(null), name, Voltha.getDefaultInstance());
+        return new SideBranch(
+                new TreeOpener(store, TreeSettings.standard()).load(null), name, Voltha.getDefaultInstance());
     }
 
     private void write(String name, int commits) {

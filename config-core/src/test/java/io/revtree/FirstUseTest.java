@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.proposal.ProposalProtos;
 import io.revtree.store.KvStore;
@@ -72,7 +72,7 @@ class FirstUseTest {
         race(
                 store -> {
                     ConfigRoot.open(store, Sample.base()).close();
-                    Repository repository = new TreeOpener(store, Settings.standard()).load(null);
+                    Repository repository = new TreeOpener(store, TreeSettings.standard()).load(null);
                     RootParts.of(repository, SpanSizes.STANDARD)
                             .ledgers()
                             .register("push", "/adapters/*", "main", Message.class);

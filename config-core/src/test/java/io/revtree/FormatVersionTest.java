@@ -7,8 +7,8 @@ import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.sample.Note;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
@@ -39,7 +39,7 @@ class FormatVersionTest {
     }
 
     private Repository repository() {
-        return new TreeOpener(store, Settings.standard()).load(null);
+        return new TreeOpener(store, TreeSettings.standard()).load(null);
     }
 
     private void writeSideBranch() {

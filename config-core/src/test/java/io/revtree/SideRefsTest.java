@@ -12,9 +12,9 @@ import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeCopier;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -58,7 +58,7 @@ class SideRefsTest {
     }
 
     private static Repository repository(KvStore in) {
-        return new TreeOpener(in, Settings.standard()).load(null);
+        return new TreeOpener(in, TreeSettings.standard()).load(null);
     }
 
     private static SideBranch side(KvStore in, String name) {
@@ -216,7 +216,7 @@ class SideRefsTest {
         write(RECORDS, 1);
         root.branch("\u00e4-sorts-behind-a-tilde", "main");
 
-        Repository opened = new TreeOpener(store, Settings.standard().withBranch("absent")).load(null);
+        Repository opened = new TreeOpener(store, TreeSettings.standard().withBranch("absent")).load(null);
 
         assertThat(opened.context().rootType().fullName()).endsWith("Note");
     }

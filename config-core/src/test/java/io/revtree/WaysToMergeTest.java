@@ -9,8 +9,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.schema.SchemaText;
 import io.revtree.sample.Gateways;
@@ -174,7 +174,7 @@ class WaysToMergeTest {
         Descriptor site = program.root().findFieldByName("hosts").getMessageType();
         FieldDescriptor rules = site.findFieldByName("rules");
 
-        Repository repository = new TreeOpener(store, Settings.standard()).load(program.tree());
+        Repository repository = new TreeOpener(store, TreeSettings.standard()).load(program.tree());
         var effective = repository.schemas().effective(repository.find("main").schema());
 
         assertThat(effective.isDeepMerge()).isTrue();

@@ -1,6 +1,6 @@
 package io.revtree.cli;
 
-import io.revtree.service.value.Assignment;
+import io.revtree.service.value.FieldAssignment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +57,7 @@ final class TypedValues {
             if (argument.startsWith("{") && argument.contains(":")) {
                 hidden = hidden.replace(argument, "{…}");
             } else if (!argument.startsWith("/") && hasValue(argument)) {
-                hidden = hidden.replace(argument, Assignment.withoutValue(argument) + "=…");
+                hidden = hidden.replace(argument, FieldAssignment.withoutValue(argument) + "=…");
             }
         }
         return hidden;
@@ -66,7 +66,7 @@ final class TypedValues {
     /** Returns whether an argument has a value. The parameter of {@code --field} has none, though it can have a {@code =}. */
     private boolean hasValue(String argument) {
         int at = arguments.indexOf(argument);
-        return Assignment.withoutValue(argument).length() < argument.length() - 1
+        return FieldAssignment.withoutValue(argument).length() < argument.length() - 1
                 && (at == 0 || !arguments.get(at - 1).equals("--field") || !argument.contains("["));
     }
 }

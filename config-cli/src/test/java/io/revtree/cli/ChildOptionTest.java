@@ -5,7 +5,7 @@ import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ class ChildOptionTest {
 
     @Test
     void aNewerSchemaRefusesOnlyWhatTheTreeDoesNotDeclareAlready() {
-        FileDescriptorSet files = new SchemaFiles(new Protoc(Map.of())).read(List.of(root), List.of());
+        FileDescriptorSet files = new SchemaSources(new Protoc(Map.of())).read(List.of(root), List.of());
         Schema idle = Schema.builder(files, "lab.Root")
                 .child("lab.Resources.listeners", "name")
                 .build();

@@ -3,7 +3,7 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -108,7 +108,7 @@ public final class CommandLineRun {
             Path source = Files.createTempFile("network", ".proto");
             try {
                 Files.writeString(source, text);
-                return new SchemaFiles(new Protoc(Map.of()))
+                return new SchemaSources(new Protoc(Map.of()))
                         .read(List.of(source), List.of())
                         .toByteArray();
             } finally {

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.yaml.YamlText;
 import io.revtree.store.KvStore;
@@ -66,7 +66,7 @@ final class NestedTree {
             Path source = Files.createTempFile("gateway", ".proto");
             try {
                 Files.writeString(source, PROTO);
-                return Schema.of(new SchemaFiles(new Protoc(Map.of())).read(List.of(source), List.of()), "Gateway");
+                return Schema.of(new SchemaSources(new Protoc(Map.of())).read(List.of(source), List.of()), "Gateway");
             } finally {
                 Files.delete(source);
             }

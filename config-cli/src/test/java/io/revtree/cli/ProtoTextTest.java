@@ -9,7 +9,7 @@ import com.google.protobuf.TextFormat;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.internal.proto.schema.SchemaText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +110,7 @@ class ProtoTextTest {
     @TempDir
     private Path folder;
 
-    private final SchemaFiles files = new SchemaFiles(new Protoc(Map.of()));
+    private final SchemaSources files = new SchemaSources(new Protoc(Map.of()));
 
     private FileDescriptorSet stored(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("a.proto"), text);

@@ -7,8 +7,8 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.RefWriter;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TestServers;
@@ -90,7 +90,9 @@ class UpgradeTest {
         inStore(
                 cli,
                 store -> new SideBranch(
-                                new TreeOpener(store, Settings.standard()).load(null), "~records", StringValue.of(""))
+                                new TreeOpener(store, TreeSettings.standard()).load(null),
+                                "~records",
+                                StringValue.of(""))
                         .commit(tree -> tree.update(ConfigPath.ROOT, StringValue.of("record"), false)));
 
         assertThat(cli.run("branch").succeeds().out()).contains("main").doesNotContain("~");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.linesOf;
 
 import io.revtree.cli.credentials.IssuerClient;
-import io.revtree.cli.credentials.Login;
+import io.revtree.cli.credentials.IssuerLogin;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.credentials.Tokens;
 import io.revtree.cli.terminal.Terminal;
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 final class Workspace {
 
     /** The saved login. It is only read, and never sent. */
-    static final Login LOGIN = new Login(
+    static final IssuerLogin LOGIN = new IssuerLogin(
             new IssuerClient("https://issuer.example", "shell", "ca.crt", null, false),
             URI.create("https://issuer.example/token"),
             URI.create("https://issuer.example/revoke"),

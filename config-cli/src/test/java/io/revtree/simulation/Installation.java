@@ -10,7 +10,7 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.Reconciler;
@@ -72,7 +72,7 @@ final class Installation implements AutoCloseable {
     }
 
     private static FileDescriptorSet compile() {
-        return new SchemaFiles(new Protoc(Map.of()))
+        return new SchemaSources(new Protoc(Map.of()))
                 .read(
                         List.of(Path.of(URI.create(String.valueOf(Installation.class.getResource("net.proto"))))),
                         List.of());

@@ -13,8 +13,8 @@ import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
@@ -225,7 +225,7 @@ class FairnessTest {
             int[] commits = new int[3];
             for (int i = 0; i < commits.length; i++) {
                 Program program = new Program();
-                Repository repository = new TreeOpener(program.store, Settings.standard()).load(null);
+                Repository repository = new TreeOpener(program.store, TreeSettings.standard()).load(null);
                 SideBranch side = new SideBranch(repository, "~records", Voltha.getDefaultInstance());
                 program.threads.add(start(() -> {
                     while (!program.stopped) {

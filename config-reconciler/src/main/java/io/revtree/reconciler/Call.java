@@ -36,7 +36,7 @@ final class Call {
     }
 
     private final String reconciler;
-    private final Settings<?> settings;
+    private final ReconcilerSettings<?> settings;
     private final Assignment assignment;
     private final boolean isFresh;
     private final LeaseKeeper lease;
@@ -56,7 +56,7 @@ final class Call {
      */
     Call(
             String reconciler,
-            Settings<?> settings,
+            ReconcilerSettings<?> settings,
             Assignment assignment,
             boolean isFresh,
             LeaseKeeper lease,
@@ -148,14 +148,14 @@ final class Call {
     }
 
     /** Returns the drift that an observation found, or null. */
-    private <M extends Message> @Nullable String invoke(Settings<M> typed) throws Exception {
+    private <M extends Message> @Nullable String invoke(ReconcilerSettings<M> typed) throws Exception {
         AssignedTarget<M> target =
                 new AssignedTarget<>(assignment, typed.type(), typed.isSealed() ? null : errors::hide);
         if (lease.tenure() != tenure || !isRunning()) {
             abandon(); // a renewal that is under way may prolong the tenure, and this must not count as a success then
             return null;
         }
-        Settings.Observing<M> observing = typed.observing();
+        ReconcilerSettings.Observing<M> observing = typed.observing();
         try {
             if (observing != null && isObservation()) {
                 return observing.check().drift(target);
@@ -187,7 +187,7 @@ final class Call {
     }
 
     private Consumer<LedgerEdit> succeeded(@Nullable String drift) {
-        Settings.Observing<?> observing = settings.observing();
+        ReconcilerSettings.Observing<?> observing = settings.observing();
         if (observing == null || !isObservation()) {
             return edit -> edit.succeeded(assignment);
         }

@@ -60,7 +60,7 @@ final class Engine {
 
     private final ConfigRoot root;
     private final Ledger ledger;
-    private final Settings<?> settings;
+    private final ReconcilerSettings<?> settings;
     private final LeaseKeeper lease;
     private final OpenCalls calls;
     private final Thread thread;
@@ -89,7 +89,7 @@ final class Engine {
     private long failingSinceNanos;
     private long cursorSavedNanos = SystemCalls.nanoTime();
 
-    Engine(ConfigRoot root, Ledger ledger, Settings<?> settings) {
+    Engine(ConfigRoot root, Ledger ledger, ReconcilerSettings<?> settings) {
         this.root = root;
         this.ledger = ledger;
         this.settings = settings;
@@ -100,7 +100,7 @@ final class Engine {
         });
         this.thread = SystemCalls.daemon(this::run, "revtree-reconciler-" + ledger.name());
         this.rate = new RateLimit(settings.brakes().callsPerSecond());
-        Settings.Observing<?> observing = settings.observing();
+        ReconcilerSettings.Observing<?> observing = settings.observing();
         this.sweep = observing == null ? null : new DriftSweep(observing.interval());
     }
 
@@ -378,7 +378,7 @@ final class Engine {
             unrecorded.forEach(outcome -> outcome.edit().accept(edit));
             recordedLease = edit.claim(tenure);
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
-            Settings.Brakes brakes = settings.brakes();
+            ReconcilerSettings.Brakes brakes = settings.brakes();
             begins = holds && edit.passesBrakes(brakes.failuresMax(), brakes.allowsMassRemoval());
             urgentRetries = holds ? edit.begin(urgent.retries(), settings.timeout()) : List.of();
             urgentFresh = holds ? edit.begin(urgent.fresh(), settings.timeout()) : List.of();

@@ -125,7 +125,7 @@ public final class Reconciler implements AutoCloseable {
         private boolean allowsMassRemoval;
         private boolean isSealed;
         private boolean collectsGarbage = true;
-        private Settings.@Nullable Observing<M> observing;
+        private ReconcilerSettings.@Nullable Observing<M> observing;
 
         private Builder(ConfigRoot root, String name, String pattern, Class<M> type) {
             this.root = root;
@@ -270,7 +270,7 @@ public final class Reconciler implements AutoCloseable {
          * @return this builder
          */
         public Builder<M> observe(Duration interval, OnDrift response, DriftCheck<M> check) {
-            observing = new Settings.Observing<>(
+            observing = new ReconcilerSettings.Observing<>(
                     checked("the interval", interval),
                     Objects.requireNonNull(response, "the response is null"),
                     Objects.requireNonNull(check, "the check is null"));
@@ -295,14 +295,14 @@ public final class Reconciler implements AutoCloseable {
          *     of the type
          */
         public Reconciler start(Driver<M> driver) {
-            Settings<M> settings = new Settings<>(
+            ReconcilerSettings<M> settings = new ReconcilerSettings<>(
                     type,
                     Objects.requireNonNull(driver, "the driver is null"),
                     instance,
                     concurrency,
                     timeout,
-                    new Settings.Backoff(backoffFirst, backoffMax),
-                    new Settings.Brakes(callsPerSecond, failuresMax, allowsMassRemoval),
+                    new ReconcilerSettings.Backoff(backoffFirst, backoffMax),
+                    new ReconcilerSettings.Brakes(callsPerSecond, failuresMax, allowsMassRemoval),
                     isSealed,
                     collectsGarbage,
                     observing);

@@ -50,7 +50,8 @@ class FailuresTest extends Campuses {
 
     @Test
     void theBackoffDoublesUpToItsLimit() {
-        Settings.Backoff backoff = new Settings.Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
+        ReconcilerSettings.Backoff backoff =
+                new ReconcilerSettings.Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
         assertThat(backoff.after(1)).isBetween(Duration.ofMillis(800), Duration.ofSeconds(1));
         assertThat(backoff.after(4)).isBetween(Duration.ofMillis(6_400), Duration.ofSeconds(8));

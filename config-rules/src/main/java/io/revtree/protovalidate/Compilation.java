@@ -31,7 +31,7 @@ final class Compilation {
 
     private final RuleCompiler.Source schema;
     private final BareTypes types;
-    private final Annotations annotations;
+    private final RuleAnnotations annotations;
     private final Library library;
 
     /** The types as nodes, and as plain messages. A type without child fields is the same in both. */
@@ -48,7 +48,7 @@ final class Compilation {
     Compilation(RuleCompiler.Source schema) {
         this.schema = schema;
         this.types = new BareTypes(schema.files());
-        this.annotations = new Annotations(types);
+        this.annotations = new RuleAnnotations(types);
         this.library = new Library(types, annotations, schema.unstoredFields());
     }
 
@@ -160,7 +160,7 @@ final class Compilation {
         }
         FieldChecks checks = new FieldChecks(library, field, annotation, isAlternative);
         boolean isChild = rules.childFields.contains(field);
-        Check check = isChild ? checks.ofChildren() : checks.ofValue(rules.secrets);
+        CompiledRule check = isChild ? checks.ofChildren() : checks.ofValue(rules.secrets);
         if (check == null) {
             return;
         }

@@ -116,7 +116,7 @@ final class CountingRule {
         return counted;
     }
 
-    List<Breach> judge(Subject node, Place place) {
+    List<Breach> judge(Subject node, LazyFieldPath place) {
         DynamicMessage.Builder value = DynamicMessage.newBuilder(counts);
         value.setField(counts.findFieldByNumber(1), node.message());
         for (int i = 0; i < counted.size(); i++) {

@@ -33,11 +33,11 @@ final class FieldChecks {
 
     /** Returns the check of a field whose value is in the message. */
     @Nullable
-    Check ofValue(SecretHolder.Scope secrets) {
+    CompiledRule ofValue(SecretHolder.Scope secrets) {
         SecretHolder holder = secrets.holder(field);
         Judge rules = holder == null
                 ? library.probe(field, annotation.rules())
-                : SecretRules.of(library, field, annotation, holder);
+                : SecretFieldRules.of(library, field, annotation, holder);
         if (rules == null) {
             return unlessExempt(List.of());
         }
@@ -57,12 +57,12 @@ final class FieldChecks {
 
     /** Returns the check of a child field. */
     @Nullable
-    Check ofChildren() {
+    CompiledRule ofChildren() {
         FieldRules rules = annotation.rules();
         // The rules must be sound for the whole message, too.
         library.probe(field, rules);
         refuseRulesOnContent();
-        List<Check> checks = new ArrayList<>();
+        List<CompiledRule> checks = new ArrayList<>();
         for (Rule rule : FieldAnnotation.celRules(rules)) {
             CountingRule counting = CountingRule.ofField(rule, field, library);
             checks.add((subject, out) -> out.addAll(counting.judge(subject, placeIn(subject))));
@@ -99,7 +99,7 @@ final class FieldChecks {
     }
 
     /** Returns the check that the number of children is not on one side of a limit. */
-    private Check bound(String rule, String words, long limit, int wrongSide) {
+    private CompiledRule bound(String rule, String words, long limit, int wrongSide) {
         String message = "must contain " + words + " " + Long.toUnsignedString(limit) + " item(s)";
         return (subject, out) -> {
             if (Integer.signum(Long.compareUnsigned(subject.count(field), limit)) == wrongSide) {
@@ -108,7 +108,7 @@ final class FieldChecks {
         };
     }
 
-    private @Nullable Check unlessExempt(List<Check> checks) {
+    private @Nullable CompiledRule unlessExempt(List<CompiledRule> checks) {
         boolean isRequired = annotation.rules().getRequired();
         if (!isRequired && checks.isEmpty()) {
             return null;
@@ -123,7 +123,7 @@ final class FieldChecks {
         };
     }
 
-    private Place placeIn(Subject subject) {
+    private LazyFieldPath placeIn(Subject subject) {
         return subject.place().field(field.getName());
     }
 }

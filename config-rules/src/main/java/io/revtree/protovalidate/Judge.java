@@ -9,5 +9,5 @@ import java.util.concurrent.atomic.AtomicLong;
 interface Judge {
 
     /** Returns the rules that a value breaks. */
-    List<Breach> judge(Object value, Place place, AtomicLong spareSteps);
+    List<Breach> judge(Object value, LazyFieldPath place, AtomicLong spareSteps);
 }

@@ -50,12 +50,12 @@ final class Library {
             Map.entry("UInt64Value", "uint64"));
 
     private final BareTypes types;
-    private final Annotations annotations;
+    private final RuleAnnotations annotations;
     private final Set<String> unstored;
     private final ExtensionRegistry predefined = ExtensionRegistry.newInstance();
     private final Supplier<Validator> shared = Suppliers.memoize(this::newValidator);
 
-    Library(BareTypes types, Annotations annotations, Set<String> unstored) {
+    Library(BareTypes types, RuleAnnotations annotations, Set<String> unstored) {
         this.types = types;
         this.annotations = annotations;
         this.unstored = unstored;
@@ -141,7 +141,7 @@ final class Library {
         if (rules.getIgnore() == Ignore.IGNORE_ALWAYS) {
             return false;
         }
-        Annotations.refuseUnknown(rules);
+        RuleAnnotations.refuseUnknown(rules);
         FieldDescriptor kind = kindOf(rules);
         if (kind != null) {
             verifyKind(field, kind.getName(), isElement);
@@ -207,7 +207,7 @@ final class Library {
         Descriptor type = rules.getDescriptorForType();
         for (int number : rules.getUnknownFields().asMap().keySet()) {
             if (!type.isExtensionNumber(number)) {
-                Annotations.refuseUnknown(rules);
+                RuleAnnotations.refuseUnknown(rules);
             }
             ExtensionRegistry.ExtensionInfo declared = predefined.findImmutableExtensionByNumber(type, number);
             if (declared == null) {
@@ -226,7 +226,7 @@ final class Library {
 
     /** Verifies an expression whose {@code this} is of type {@code self}, or holds messages of type {@code held}. */
     private void verify(Rule rule, @Nullable Descriptor self, @Nullable Descriptor held) {
-        Annotations.refuseUnknown(rule);
+        RuleAnnotations.refuseUnknown(rule);
         FieldDescriptor read = new Expression(rule).firstRead(unstoredBelow(held), self);
         if (read != null) {
             throw new Unenforceable("rule %s reads %s, which is REAL_TIME and never stored; remove it from the rule"

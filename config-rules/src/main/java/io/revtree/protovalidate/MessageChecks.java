@@ -25,7 +25,7 @@ final class MessageChecks {
     }
 
     /** Returns the check of an expression. */
-    Check of(Rule rule) {
+    CompiledRule of(Rule rule) {
         Probe probe = library.probe(owner.type, rule);
         CountingRule counting = owner.childFields.isEmpty()
                 ? null
@@ -36,7 +36,7 @@ final class MessageChecks {
         SecretReads.refuse(rule, owner.secrets.holder(owner.type));
         List<FieldDescriptor> read = fieldsReadBy(rule);
         return (subject, out) -> {
-            Place place = subject.place();
+            LazyFieldPath place = subject.place();
             for (Breach breach : counting == null
                     ? probe.judge(subject.message(), place, subject.spareSteps())
                     : counting.judge(subject, place)) {
@@ -69,7 +69,7 @@ final class MessageChecks {
     }
 
     /** Returns the check that at most one of some fields is set, or exactly one. */
-    Check of(MessageOneofRule rule) {
+    CompiledRule of(MessageOneofRule rule) {
         List<FieldDescriptor> fields =
                 rule.getFieldsList().stream().map(this::field).distinct().toList();
         if (fields.isEmpty() || fields.size() < rule.getFieldsCount()) {
@@ -98,7 +98,7 @@ final class MessageChecks {
     }
 
     /** Returns the check that a oneof has a value. Its fields are never children. */
-    Check ofRequired(OneofDescriptor oneof) {
+    CompiledRule ofRequired(OneofDescriptor oneof) {
         refuseUnstored(oneof.getFields());
         return (subject, out) -> {
             if (!subject.message().hasOneof(oneof)) {

@@ -31,7 +31,7 @@ final class PgvRules {
     private boolean skipsContent;
 
     private PgvRules(Message old) {
-        Annotations.refuseUnknown(old);
+        RuleAnnotations.refuseUnknown(old);
         old.getAllFields().forEach((kind, value) -> {
             if (kind.getName().equals("message")) {
                 addAll((Message) value, null);
@@ -72,7 +72,7 @@ final class PgvRules {
 
     /** Translates the rules of one type into {@code typed}, which is null for those of messages. */
     private void addAll(Message old, Message.@Nullable Builder typed) {
-        Annotations.refuseUnknown(old);
+        RuleAnnotations.refuseUnknown(old);
         old.getAllFields().forEach((rule, value) -> {
             boolean isOn = Boolean.TRUE.equals(value);
             switch (rule.getName()) {

@@ -129,7 +129,7 @@ final class Probe implements Judge {
 
     /** Returns the rules that a value breaks. A rule that cannot be evaluated is broken. */
     @Override
-    public List<Breach> judge(Object value, Place place, AtomicLong spareSteps) {
+    public List<Breach> judge(Object value, LazyFieldPath place, AtomicLong spareSteps) {
         for (StepLimit limit : limits) {
             Breach tooCostly = limit.take(value, place, spareSteps);
             if (tooCostly != null) {
@@ -157,16 +157,16 @@ final class Probe implements Judge {
                 : breaches.toList();
     }
 
-    private static Breach breach(build.buf.validate.Violation violation, Place value) {
+    private static Breach breach(build.buf.validate.Violation violation, LazyFieldPath value) {
         FieldPathElement field = violation.getField().getElementsCount() == 0
                 ? FieldPathElement.getDefaultInstance()
                 : violation.getField().getElements(0);
-        Place place = switch (field.getSubscriptCase()) {
+        LazyFieldPath place = switch (field.getSubscriptCase()) {
             case INDEX -> value.index((int) field.getIndex());
             case BOOL_KEY -> value.key(Boolean.toString(field.getBoolKey()));
             case INT_KEY -> value.key(Long.toString(field.getIntKey()));
             case UINT_KEY ->
-                value.key(Place.keyText(FieldDescriptor.Type.valueOf(field.getKeyType()), field.getUintKey()));
+                value.key(LazyFieldPath.keyText(FieldDescriptor.Type.valueOf(field.getKeyType()), field.getUintKey()));
             case STRING_KEY -> value.key(field.getStringKey());
             case SUBSCRIPT_NOT_SET -> value;
         };

@@ -25,7 +25,7 @@ record StepLimit(String rule, CelExpr expression, Function<Object, List<?>> subj
 
     /** Takes the steps for a value. Returns the breach if there are too few, and the expression must not be evaluated. */
     @Nullable
-    Breach take(Object value, Place place, AtomicLong spareSteps) {
+    Breach take(Object value, LazyFieldPath place, AtomicLong spareSteps) {
         long free = FREE_STEPS_PER_VALUE * valuesIn(value);
         long spare = spareSteps.get();
         long needed = new StepCount(types, free + spare).of(expression, subjects.apply(value)) - free;

@@ -17,13 +17,13 @@ import java.util.function.IntToLongFunction;
  */
 record Subject(
         Message message,
-        Place place,
+        LazyFieldPath place,
         Set<FieldDescriptor> childFields,
         IntToLongFunction children,
         AtomicLong spareSteps) {
 
     /** Returns a message inside this one. */
-    Subject inner(Message value, Place there) {
+    Subject inner(Message value, LazyFieldPath there) {
         return new Subject(value, there, Set.of(), number -> 0, spareSteps);
     }
 

@@ -32,7 +32,7 @@ final class TypeRules implements NodeRules {
     final Descriptor type;
     final Set<FieldDescriptor> childFields;
     final SecretHolder.Scope secrets;
-    final List<Check> checks = new ArrayList<>();
+    final List<CompiledRule> checks = new ArrayList<>();
     final List<Descent> descents = new ArrayList<>();
 
     /** The child fields that a rule reads. */
@@ -58,10 +58,10 @@ final class TypeRules implements NodeRules {
         try {
             message = DynamicMessage.newBuilder(type).mergeFrom(own).buildPartial();
         } catch (InvalidProtocolBufferException e) {
-            return List.of(Place.NODE.breachWithoutValue("encoding", malformed(e)));
+            return List.of(LazyFieldPath.NODE.breachWithoutValue("encoding", malformed(e)));
         }
         List<Breach> out = new ArrayList<>();
-        check(new Subject(message, Place.NODE, childFields, children, spareSteps), out);
+        check(new Subject(message, LazyFieldPath.NODE, childFields, children, spareSteps), out);
         return out.size() < 2 ? out : out.stream().distinct().toList();
     }
 
@@ -76,7 +76,7 @@ final class TypeRules implements NodeRules {
     }
 
     /** Returns the check of an Any, which applies the rules of the content's type, if that is among some types. */
-    static Check ofAny(Descriptor any, Map<String, TypeRules> byName) {
+    static CompiledRule ofAny(Descriptor any, Map<String, TypeRules> byName) {
         FieldDescriptor urlField = any.findFieldByName("type_url");
         FieldDescriptor contentField = any.findFieldByName("value");
         return (subject, out) -> {
@@ -86,7 +86,7 @@ final class TypeRules implements NodeRules {
                 return;
             }
             // A path names the fields of the content directly, but those of an Any in an Any below "value".
-            Place place = rules.type.equals(any) ? subject.place().field("value") : subject.place();
+            LazyFieldPath place = rules.type.equals(any) ? subject.place().field("value") : subject.place();
             try {
                 ByteString content = (ByteString) subject.message().getField(contentField);
                 rules.check(
@@ -111,7 +111,7 @@ final class TypeRules implements NodeRules {
             out.add(subject.place().breach("depth", "must be at most " + DEPTH_MAX + " levels deep to be checked"));
             return;
         }
-        for (Check check : checks) {
+        for (CompiledRule check : checks) {
             check.run(subject, out);
         }
         for (Descent descent : descents) {
@@ -126,14 +126,14 @@ final class TypeRules implements NodeRules {
         }
     }
 
-    private static void descend(Subject subject, Descent descent, Object value, Place place, List<Breach> out) {
+    private static void descend(Subject subject, Descent descent, Object value, LazyFieldPath place, List<Breach> out) {
         if (!(value instanceof List<?> elements)) {
             descent.rules.check(subject.inner((Message) value, place), out);
             return;
         }
         for (int i = 0; i < elements.size(); i++) {
             Message element = (Message) elements.get(i);
-            Place there = place.element(descent.field, i, element);
+            LazyFieldPath there = place.element(descent.field, i, element);
             if (descent.field.isMapField()) {
                 element = (Message) element.getField(BareTypes.valueOf(descent.field));
             }

@@ -3,7 +3,7 @@ package io.revtree.server;
 import io.revtree.FaultKind;
 import io.revtree.server.http.Answer;
 import io.revtree.server.http.BodyCosts;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.Reply;
@@ -94,7 +94,7 @@ final class HttpApi extends Handler.Abstract {
             if (open != null) {
                 responses.send(open, request, response, callback);
             } else {
-                admit(new Call(request, admissions.of(request), limits.body(), memory), response, callback);
+                admit(new HttpCall(request, admissions.of(request), limits.body(), memory), response, callback);
             }
         } catch (RuntimeException | IOException e) {
             responses.fail(e, request, response, callback);
@@ -126,7 +126,7 @@ final class HttpApi extends Handler.Abstract {
     }
 
     /** Lets a call wait for its body and its place, without a thread. */
-    private void admit(Call call, Response response, Callback callback) {
+    private void admit(HttpCall call, Response response, Callback callback) {
         Route route = routes.find(call.method(), call.path());
         call.caller().require(route.role());
         if (!Routes.WITHOUT_RIGHTS.contains(route.path())) {
@@ -146,7 +146,7 @@ final class HttpApi extends Handler.Abstract {
         }
     }
 
-    private void answer(Route route, Call call, Response response, Callback callback) {
+    private void answer(Route route, HttpCall call, Response response, Callback callback) {
         try {
             call.reserve(costs.ofJson(call));
             Answer answer = route.handler().apply(call);

@@ -14,7 +14,7 @@ import io.revtree.examples.access.Network;
 import io.revtree.server.grpc.MessageCost;
 import io.revtree.server.http.JsonCost;
 import io.revtree.server.transport.MemoryBudget;
-import io.revtree.server.transport.SchemaTypes;
+import io.revtree.server.transport.SchemaCosts;
 import io.revtree.v1.TreeProtos.Edit;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Spellings that could hide values from the estimates, and bodies that are cheap although they are long. */
 class BodyCostTest {
 
-    private static final SchemaTypes TYPES = new SchemaTypes(Schema.of(Network.getDefaultInstance()));
+    private static final SchemaCosts TYPES = new SchemaCosts(Schema.of(Network.getDefaultInstance()));
     private static final int VALUES = 10_000;
     private static final String ZEROS = "[" + "0,".repeat(VALUES) + "0]";
     private static final Flow FLOW = Flow.newBuilder()

@@ -9,7 +9,7 @@ import io.revtree.Schema;
 import io.revtree.server.DenseBodies.Shape;
 import io.revtree.server.grpc.MessageCost;
 import io.revtree.server.http.JsonCost;
-import io.revtree.server.transport.SchemaTypes;
+import io.revtree.server.transport.SchemaCosts;
 import io.revtree.store.KvStore;
 import io.revtree.v1.TreeProtos;
 import java.io.ByteArrayOutputStream;
@@ -265,7 +265,7 @@ class ReadersFuzzTest {
 
     @Test
     void theScansEndWithACostThatFollowsTheLength() {
-        SchemaTypes types = new SchemaTypes(Schema.of(SmallHeapServer.NETWORK));
+        SchemaCosts types = new SchemaCosts(Schema.of(SmallHeapServer.NETWORK));
         List<Shape> shapes = DenseBodies.all();
         for (int round = 0; round < 20 * ROUNDS; round++) {
             Shape shape = any(shapes);

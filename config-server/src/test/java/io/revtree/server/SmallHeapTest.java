@@ -11,7 +11,7 @@ import io.revtree.server.DenseBodies.Shape;
 import io.revtree.server.grpc.MessageCost;
 import io.revtree.server.http.JsonCost;
 import io.revtree.server.transport.MemoryBudget;
-import io.revtree.server.transport.SchemaTypes;
+import io.revtree.server.transport.SchemaCosts;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SmallHeapTest {
 
     private static final long BOUND = new MemoryBudget(256 << 20, 0, Server::new).workBytesMax();
-    private static final SchemaTypes TYPES = new SchemaTypes(Schema.of(SmallHeapServer.NETWORK));
+    private static final SchemaCosts TYPES = new SchemaCosts(Schema.of(SmallHeapServer.NETWORK));
 
     private final Process server =
             ChildJvm.start(List.of("-Xmx256m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"), SmallHeapServer.class);

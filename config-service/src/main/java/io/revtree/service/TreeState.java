@@ -53,7 +53,7 @@ public interface TreeState extends NodeReader {
      *
      * @throws NodeNotFoundException if the schema has no such place
      */
-    Place place(String path);
+    TypedPath place(String path);
 
     /** Returns whether there is a node at a path. */
     boolean exists(String path);

@@ -6,8 +6,8 @@ import io.revtree.PageRequest;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.service.Page;
-import io.revtree.service.Place;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.RefKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ final class NearMatches {
         ConfigPath above = ConfigPath.ROOT;
         for (String segment : state.place(path).path().segments()) {
             ConfigPath next = above.with(segment);
-            if (Place.of(state.schema().root(), above).isContainer() && !state.exists(next.toString())) {
+            if (TypedPath.of(state.schema().root(), above).isContainer() && !state.exists(next.toString())) {
                 return COMPARED_KEY.matcher(segment).matches() ? nearChild(state, above, segment) : null;
             }
             above = next;

@@ -4,7 +4,7 @@ import io.revtree.service.client.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /** The token of a login that is not saved yet. If the server refuses it, the cause lies in the settings of the issuer. */
-public record FirstToken(Login login) implements Credentials {
+public record FirstToken(IssuerLogin login) implements Credentials {
 
     @Override
     public String token() {

@@ -79,7 +79,7 @@ public final class LoginFile {
     }
 
     /** Returns the login; null if there is none. */
-    public @Nullable Login read() {
+    public @Nullable IssuerLogin read() {
         try {
             if (isPosix()
                     && !PosixFilePermissions.toString(Files.getPosixFilePermissions(path()))
@@ -110,14 +110,14 @@ public final class LoginFile {
                 "the login at " + server + " in " + path() + " " + problem + "; revtree login replaces it");
     }
 
-    private static Login login(JsonObject json) {
+    private static IssuerLogin login(JsonObject json) {
         String revocation = textOrNull(json, "revocation_endpoint");
         String expiry = textOrNull(json, "expiry");
         String access = text(json, "access_token");
         if (!GivenToken.TOKEN.matcher(access).matches()) {
             throw new JsonParseException("access_token");
         }
-        return new Login(
+        return new IssuerLogin(
                 new IssuerClient(
                         text(json, "issuer"),
                         text(json, "client"),
@@ -143,7 +143,7 @@ public final class LoginFile {
         return value == null || value.isJsonNull() ? null : value.getAsString();
     }
 
-    private JsonObject json(Login login) {
+    private JsonObject json(IssuerLogin login) {
         JsonObject json = new JsonObject();
         json.addProperty("server", server);
         json.addProperty("issuer", login.issuer().url());
@@ -161,7 +161,7 @@ public final class LoginFile {
     }
 
     /** Replaces the login; null deletes it. The caller is within {@link #locked}. */
-    public void write(@Nullable Login login) {
+    public void write(@Nullable IssuerLogin login) {
         try {
             if (login == null) {
                 Files.deleteIfExists(path());

@@ -37,7 +37,7 @@ public final class SavedLogin implements Credentials {
     }
 
     private @Nullable Tokens saved() {
-        Login login = file == null ? null : file.read();
+        IssuerLogin login = file == null ? null : file.read();
         return login == null ? null : login.tokens();
     }
 
@@ -48,7 +48,7 @@ public final class SavedLogin implements Credentials {
             return false;
         }
         saved.locked(() -> {
-            Login login = saved.read();
+            IssuerLogin login = saved.read();
             // Another shell may have renewed it while this one waited for the lock.
             if (login != null && login.tokens().access().equals(old)) {
                 saved.write(login.with(refreshed(login)));
@@ -58,7 +58,7 @@ public final class SavedLogin implements Credentials {
         return now == null || !now.access().equals(old);
     }
 
-    private Tokens refreshed(Login login) {
+    private Tokens refreshed(IssuerLogin login) {
         Tokens old = login.tokens();
         String refresh = old.refresh();
         try {

@@ -9,7 +9,7 @@ import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -22,7 +22,7 @@ import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
 import io.revtree.service.value.Assignments;
-import io.revtree.service.value.FieldUpdate;
+import io.revtree.service.value.MaskedValues;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
@@ -163,7 +163,7 @@ final class DemoPage {
     }
 
     private static void set(ConfigBranch branch, ConfigTransaction transaction, String path, String... fields) {
-        FieldUpdate update = Assignments.toSet(
+        MaskedValues update = Assignments.toSet(
                         List.of(fields), transaction.get(path), branch.head().schema())
                 .update();
         transaction.update(path, update.message(), update.mask());
@@ -177,7 +177,7 @@ final class DemoPage {
         Path source = Files.createTempFile(terminal.temporaryFolder(), "network", ".proto");
         try {
             Files.writeString(source, resource("/access/network.proto"));
-            return new SchemaFiles(new Protoc(terminal.environment())).read(List.of(source), List.of());
+            return new SchemaSources(new Protoc(terminal.environment())).read(List.of(source), List.of());
         } finally {
             Files.delete(source);
         }

@@ -9,8 +9,8 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
 import io.revtree.cli.write.TakeOption;
 import io.revtree.service.Outcome;
-import io.revtree.service.Place;
 import io.revtree.service.TreeHead;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.Write;
@@ -122,7 +122,7 @@ public final class EditCommand extends CommitCommand {
     /** Writes a node into a new file. */
     private EditedFile create(String node, TreeConnection tree) {
         TreeHead head = tree.head();
-        Place place = head.place(node);
+        TypedPath place = head.place(node);
         if (place.isContainer()) {
             throw new CommandFault(node + " is a container; edit the node above it, or one child at " + node + "/KEY");
         }

@@ -8,7 +8,7 @@ import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.PathDeclaration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +70,7 @@ final class Level {
     /** Returns the level of the root. */
     static Level root(Schema schema, FilePatterns patterns) {
         return new Level(
-                SchemaPlace.of(schema, ConfigPath.ROOT).type(),
+                PathDeclaration.of(schema, ConfigPath.ROOT).type(),
                 schema.root(),
                 null,
                 false,
@@ -121,7 +121,7 @@ final class Level {
                         field,
                         children.stream()
                                 .map(each -> Map.entry(
-                                        SchemaPlace.keyOf(child, (Message) each, 0, child.name()),
+                                        PathDeclaration.keyOf(child, (Message) each, 0, child.name()),
                                         sorted(child.type(), (Message) each)))
                                 .sorted(Map.Entry.comparingByKey())
                                 .map(Map.Entry::getValue)
@@ -141,6 +141,6 @@ final class Level {
             FieldDescriptor own = child.getDescriptorForType().findFieldByNumber(part.getNumber());
             key.setField(own, child.getField(own));
         }
-        return container.key().format(SchemaPlace.keyOf(container, key.buildPartial(), 0, container.name()));
+        return container.key().format(PathDeclaration.keyOf(container, key.buildPartial(), 0, container.name()));
     }
 }

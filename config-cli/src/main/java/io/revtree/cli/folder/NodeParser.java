@@ -23,7 +23,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.value.NodeValues;
-import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class NodeParser {
             Checks checks = new Checks(file, text, node, faults);
             checks.checkKey();
             if (repeatsKey(level.type, node)) {
-                new ChildKeys(new Json(codec), new SchemaPlace(level.type, level.field), file.path(), text)
+                new ChildKeys(new Json(codec), new PathDeclaration(level.type, level.field), file.path(), text)
                         .checkNode(node);
             }
             if (!level.named.isEmpty()) {

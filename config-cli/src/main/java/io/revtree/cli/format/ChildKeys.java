@@ -11,7 +11,7 @@ import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.PathDeclaration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +26,10 @@ public final class ChildKeys {
     private final JsonSource text;
     private final Json json;
     private final ConfigPath path;
-    private final SchemaPlace declared;
+    private final PathDeclaration declared;
 
     /** Creates the keys of a text that is meant for a path. */
-    public ChildKeys(Json json, SchemaPlace declared, ConfigPath path, JsonSource text) {
+    public ChildKeys(Json json, PathDeclaration declared, ConfigPath path, JsonSource text) {
         this.text = text;
         this.json = json;
         this.path = path;
@@ -70,7 +70,7 @@ public final class ChildKeys {
         for (int i = 0; i < children.size(); i++) {
             Message child = (Message) children.get(i);
             String childPlace = place + "[" + i + "]";
-            Key key = SchemaPlace.keyOf(container, child, i, childPlace);
+            Key key = PathDeclaration.keyOf(container, child, i, childPlace);
             ConfigPath childPath = at.with(container.key().format(key));
             String other = places.putIfAbsent(key, childPlace);
             if (other != null) {

@@ -25,13 +25,13 @@ final class YamlOutline {
     private final List<Integer> lineEnds = new ArrayList<>();
 
     /** The members and elements, by the position in the text at which they begin. */
-    private final NavigableMap<Integer, Place> places = new TreeMap<>();
+    private final NavigableMap<Integer, Position> places = new TreeMap<>();
 
     /** Writes a message, or a list of messages, as {@code get} prints it. An unset value has no lines. */
     YamlOutline(@Nullable NestedValue value) {
         YamlWriter yaml = new YamlWriter();
         if (value != null && value.value() != null) {
-            Place whole = new Place(null, null);
+            Position whole = new Position(null, null);
             whole.value = value;
             places.put(0, whole);
             write(value, new Recorder(yaml, whole));
@@ -60,8 +60,8 @@ final class YamlOutline {
 
     /** Returns the path of the innermost value that has all lines from one to the one before another. */
     FieldPath around(int begin, int end) {
-        Place first = innermost(begin);
-        Place last = innermost(end - 1);
+        Position first = innermost(begin);
+        Position last = innermost(end - 1);
         while (!first.equals(last)) {
             if (first.depth >= last.depth) {
                 first = Objects.requireNonNull(first.above);
@@ -72,13 +72,13 @@ final class YamlOutline {
         return first.value().path();
     }
 
-    private Place innermost(int line) {
+    private Position innermost(int line) {
         return Objects.requireNonNull(places.floorEntry(lineEnds.get(line))).getValue();
     }
 
     /** A member or an element. Its value is looked up only for a hunk's header. */
-    private static final class Place {
-        final @Nullable Place above;
+    private static final class Position {
+        final @Nullable Position above;
         final FieldPath.@Nullable Step step;
         final int depth;
 
@@ -88,7 +88,7 @@ final class YamlOutline {
         /** The number of elements so far; -1 unless this is a list. */
         int elements = -1;
 
-        Place(@Nullable Place above, FieldPath.@Nullable Step step) {
+        Position(@Nullable Position above, FieldPath.@Nullable Step step) {
             this.above = above;
             this.step = step;
             this.depth = above == null ? 0 : above.depth + 1;
@@ -110,12 +110,12 @@ final class YamlOutline {
     /** Passes JSON on to the writer, and notes where each part begins. */
     private final class Recorder implements JsonSink {
         private final YamlWriter yaml;
-        private final Deque<Place> open = new ArrayDeque<>();
+        private final Deque<Position> open = new ArrayDeque<>();
 
         /** The place of the next value, unless that is an element. */
-        private Place named;
+        private Position named;
 
-        Recorder(YamlWriter yaml, Place whole) {
+        Recorder(YamlWriter yaml, Position whole) {
             this.yaml = yaml;
             this.named = whole;
         }
@@ -153,17 +153,17 @@ final class YamlOutline {
 
         @Override
         public void scalar(JsonElement value) {
-            Place unused = next();
+            Position unused = next();
             yaml.scalar(value);
         }
 
-        private Place next() {
-            Place list = open.peek();
+        private Position next() {
+            Position list = open.peek();
             return list == null || list.elements < 0 ? named : begin(new FieldPath.Index(list.elements++));
         }
 
-        private Place begin(FieldPath.Step step) {
-            Place place = new Place(open.element(), step);
+        private Position begin(FieldPath.Step step) {
+            Position place = new Position(open.element(), step);
             places.put(yaml.length() + 1, place); // behind the line feed that the writer may add first
             return place;
         }

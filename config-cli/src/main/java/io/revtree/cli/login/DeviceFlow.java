@@ -2,7 +2,7 @@ package io.revtree.cli.login;
 
 import io.revtree.cli.credentials.IssuerAnswer;
 import io.revtree.cli.credentials.IssuerClient;
-import io.revtree.cli.credentials.Login;
+import io.revtree.cli.credentials.IssuerLogin;
 import io.revtree.cli.credentials.Tokens;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.store.StoreException;
@@ -37,7 +37,7 @@ record DeviceFlow(IssuerClient issuer, Consumer<String> notes, InstantSource clo
     private static final long LIFETIME_SECONDS_MAX = 3600;
 
     /** Shows the code, and waits for the user. */
-    Login run(List<String> scopes) {
+    IssuerLogin run(List<String> scopes) {
         IssuerAnswer endpoints = issuer.discover();
         if (!endpoints.has("device_authorization_endpoint")) {
             throw new StoreException(
@@ -68,7 +68,7 @@ record DeviceFlow(IssuerClient issuer, Consumer<String> notes, InstantSource clo
         URI link = code.address(linkHasCode ? member + "_complete" : member);
         notes.accept("to log in, open " + link.toASCIIString() + " and " + (linkHasCode ? "confirm" : "enter")
                 + " the code " + IssuerClient.quote(code.text("user_code")));
-        return new Login(issuer, tokenEndpoint, revocationEndpoint, scope, await(tokenEndpoint, grant, code));
+        return new IssuerLogin(issuer, tokenEndpoint, revocationEndpoint, scope, await(tokenEndpoint, grant, code));
     }
 
     private static String newVerifier() {

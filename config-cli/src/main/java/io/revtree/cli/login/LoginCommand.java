@@ -2,7 +2,7 @@ package io.revtree.cli.login;
 
 import io.revtree.cli.credentials.FirstToken;
 import io.revtree.cli.credentials.IssuerClient;
-import io.revtree.cli.credentials.Login;
+import io.revtree.cli.credentials.IssuerLogin;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -51,7 +51,7 @@ public final class LoginCommand extends ServerLoginCommand {
                 issuerCa == null ? null : issuerCa.toAbsolutePath().toString(),
                 offer.secret(),
                 offer.takesIdToken());
-        Login login =
+        IssuerLogin login =
                 new DeviceFlow(client, this::note, InstantSource.system(), LoginCommand::sleep).run(offer.scopes());
 
         LoginRoutes.Caller caller = routes.caller(new FirstToken(login));

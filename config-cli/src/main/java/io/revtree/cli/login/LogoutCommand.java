@@ -1,6 +1,6 @@
 package io.revtree.cli.login;
 
-import io.revtree.cli.credentials.Login;
+import io.revtree.cli.credentials.IssuerLogin;
 import io.revtree.cli.credentials.LoginFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -25,7 +25,7 @@ public final class LogoutCommand extends ServerLoginCommand {
             return;
         }
         file.locked(() -> {
-            Login login = readIfSound(file);
+            IssuerLogin login = readIfSound(file);
             file.write(null);
             if (login != null) {
                 revoke(login);
@@ -35,7 +35,7 @@ public final class LogoutCommand extends ServerLoginCommand {
         out.line("logged out of " + routes.server());
     }
 
-    private @Nullable Login readIfSound(LoginFile file) {
+    private @Nullable IssuerLogin readIfSound(LoginFile file) {
         try {
             return file.read();
         } catch (CommandFault e) {
@@ -44,7 +44,7 @@ public final class LogoutCommand extends ServerLoginCommand {
         }
     }
 
-    private void revoke(Login login) {
+    private void revoke(IssuerLogin login) {
         URI endpoint = login.revocationEndpoint();
         String refresh = login.tokens().refresh();
         try {

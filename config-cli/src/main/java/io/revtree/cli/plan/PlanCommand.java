@@ -90,7 +90,7 @@ public final class PlanCommand extends ServiceCommand {
             Folder folder = files.folder();
             FolderOutcome planned = new Application(folder, merge.how()).plan(tree, dryRun, terminal());
             Outcome outcome = planned.outcome();
-            Findings findings = new Findings(planned, files, tree);
+            PlanFindings findings = new PlanFindings(planned, files, tree);
             hasChanges = !outcome.changes().isEmpty();
             String obstacles = findings.obstacles();
             ChangeId id = outcome.changeId();

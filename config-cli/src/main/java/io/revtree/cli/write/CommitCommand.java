@@ -25,7 +25,7 @@ import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.value.Assignment;
+import io.revtree.service.value.FieldAssignment;
 import io.revtree.service.value.SourceLocation;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -142,7 +142,7 @@ public abstract class CommitCommand extends ServiceCommand {
         OptionSpec field = spec().findOption("--field");
         Stream<String> arguments = spec().positionalParameters().stream()
                 .flatMap(argument -> argument.originalStringValues().stream())
-                .map(value -> value.startsWith("/") ? value : Assignment.withoutValue(value));
+                .map(value -> value.startsWith("/") ? value : FieldAssignment.withoutValue(value));
         String text = Stream.concat(arguments, field == null ? Stream.empty() : field.originalStringValues().stream())
                 .map(value -> " " + Text.plain(value))
                 .collect(Collectors.joining("", spec().name(), ""));

@@ -9,8 +9,8 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.NestedValue;
-import io.revtree.service.Place;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.value.Assignments;
@@ -61,7 +61,7 @@ public final class SetCommand extends FieldsCommand {
         if (field != null) {
             return editOfValue(NodeValues.path(field), object, tree);
         }
-        Place node = tree.head().place(path);
+        TypedPath node = tree.head().place(path);
         Descriptor type = node.type();
         Message values = tree.json().parse(object.text(), type, object.name());
         List<String> names = object.text().parse().getAsJsonObject().keySet().stream()

@@ -15,11 +15,11 @@ import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.json.ValuePositions;
 import io.revtree.service.Outcome;
-import io.revtree.service.Place;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class SubtreeText {
      * @param base the commit in which the path is replaced; the write is merged with the commits since
      */
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
-        Place place = tree.head().place(path);
+        TypedPath place = tree.head().place(path);
         isMerged = !base.equals(tree.head().commit().id().toString());
         SourceMap.Source source = new SourceMap.Source(name, text, tree.head().schema());
         try {
@@ -76,8 +76,8 @@ public final class SubtreeText {
         }
     }
 
-    private ChildKeys keys(TreeConnection tree, Place place) {
-        return new ChildKeys(tree.json(), SchemaPlace.of(tree.head().schema(), place.path()), place.path(), text);
+    private ChildKeys keys(TreeConnection tree, TypedPath place) {
+        return new ChildKeys(tree.json(), PathDeclaration.of(tree.head().schema(), place.path()), place.path(), text);
     }
 
     private static Outcome write(Edit edit, String base, TreeConnection tree, WriteOptions options) {

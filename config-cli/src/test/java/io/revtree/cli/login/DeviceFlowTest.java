@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.cli.credentials.IssuerClient;
-import io.revtree.cli.credentials.Login;
+import io.revtree.cli.credentials.IssuerLogin;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.server.TestIssuer;
 import io.revtree.store.StoreException;
@@ -40,11 +40,11 @@ class DeviceFlowTest {
     }
 
     /** Runs the flow, with one of the steps in each of its first pauses. */
-    private Login logIn(Runnable... steps) {
+    private IssuerLogin logIn(Runnable... steps) {
         return logInAt(client(issuer.url().toString(), TestIssuer.CLIENT, null), steps);
     }
 
-    private Login logInAt(IssuerClient client, Runnable... steps) {
+    private IssuerLogin logInAt(IssuerClient client, Runnable... steps) {
         return new DeviceFlow(client, notes::add, issuer::now, pause -> {
                     issuer.advance(pause);
                     if (pauses.size() < steps.length) {
@@ -65,7 +65,7 @@ class DeviceFlowTest {
 
     @Test
     void theFlowShowsItsCodeAndAsksUntilTheUserHasLoggedIn() {
-        Login login = logIn(() -> {}, this::approve);
+        IssuerLogin login = logIn(() -> {}, this::approve);
 
         assertThat(notes)
                 .containsExactly("to log in, open " + issuer.url()

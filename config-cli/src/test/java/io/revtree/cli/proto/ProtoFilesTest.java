@@ -30,7 +30,7 @@ class ProtoFilesTest {
     @TempDir
     private Path folder;
 
-    private final SchemaFiles files = new SchemaFiles(new Protoc(Map.of()));
+    private final SchemaSources files = new SchemaSources(new Protoc(Map.of()));
 
     @Test
     void theJarContainsACompiler() throws IOException {
@@ -171,7 +171,7 @@ class ProtoFilesTest {
     @Test
     void theVariableSelectsTheCompiler() throws IOException {
         Path file = write("a.proto", "message Root {}");
-        SchemaFiles named = new SchemaFiles(new Protoc(Map.of("REVTREE_PROTOC", "/absent/protoc")));
+        SchemaSources named = new SchemaSources(new Protoc(Map.of("REVTREE_PROTOC", "/absent/protoc")));
         assertThatThrownBy(() -> named.read(List.of(file), List.of()))
                 .isInstanceOf(CommandFault.class)
                 .hasMessageContaining("/absent/protoc")

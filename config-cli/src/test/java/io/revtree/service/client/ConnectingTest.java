@@ -170,7 +170,8 @@ class ConnectingTest {
     void aServerThatNeitherReadsNorAnswersIsGivenUp() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String url = "http://127.0.0.1:" + silent.getLocalPort() + "?requestTimeout=100ms";
-            Connection connection = new Connection(ServerUrl.parse(url), () -> null, new Answers(new Schemas()));
+            Connection connection =
+                    new Connection(ServerUrl.parse(url), () -> null, new Answers(new ReceivedSchemas()));
             ApiRequest large = new ApiRequest("POST", "/v1/commits").body("x".repeat(8 << 20));
 
             assertThatThrownBy(() -> branchAt(url, null)).isInstanceOf(StoreUnavailableException.class);

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.WireFormat;
 import io.revtree.server.http.JsonCost;
 import io.revtree.server.transport.EditedNodes;
-import io.revtree.server.transport.SchemaTypes;
+import io.revtree.server.transport.SchemaCosts;
 import io.revtree.service.TreeState;
 import io.revtree.v1.TreeProtos.Assignments;
 import io.revtree.v1.TreeProtos.CommitRequest;
@@ -52,7 +52,7 @@ record CallCost(Exchange exchange, long workBytesMax) {
         TreeState head = exchange.head(branch);
         long cost = MessageCost.atMost(bytes.length - offset);
         if (cost > EditedNodes.ROUGH_BYTES_MAX) {
-            SchemaTypes types = new SchemaTypes(head.schema());
+            SchemaCosts types = new SchemaCosts(head.schema());
             cost = MessageCost.of(bytes, offset, CommitRequest.getDescriptor(), types::named, types::isSecret);
         }
         if (cost > workBytesMax) {

@@ -1,8 +1,8 @@
 package io.revtree.server.grpc;
 
-import static io.revtree.server.message.Fields.optional;
+import static io.revtree.server.message.RequestFields.optional;
 
-import io.revtree.server.message.Fields;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RequestException;
@@ -35,7 +35,7 @@ final class DeadlineCalls {
         if (!request.hasBy()) {
             throw RequestException.malformed("the field by is missing; give the time to add");
         }
-        Duration more = Fields.duration("by", request.getBy());
+        Duration more = RequestFields.duration("by", request.getBy());
         return TreeMessages.deadline(exchange.tree().confirmations().extend(optional(request.getRev()), more));
     }
 

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.revtree.server.login.Admission;
 import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.Caller;
-import io.revtree.server.message.Fields;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.ReplyRoom;
@@ -160,7 +160,7 @@ final class Exchange {
     TreeHead head(String branch) {
         TreeHead known = head;
         if (known == null) {
-            known = tree().head(Fields.optional(branch));
+            known = tree().head(RequestFields.optional(branch));
             head = known;
         }
         return known;

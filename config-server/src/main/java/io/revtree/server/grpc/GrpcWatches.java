@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.revtree.CommitId;
-import io.revtree.server.message.Fields;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.server.watch.EventFormat;
 import io.revtree.server.watch.EventSink;
@@ -54,9 +54,9 @@ final class GrpcWatches {
         Exchange exchange = Exchange.current();
         Watches.Accepted watch = watches.accept(
                 exchange.tree(),
-                Fields.optional(request.getBranch()),
-                Fields.required("pattern", request.getPattern()),
-                Fields.optional(request.getFrom()));
+                RequestFields.optional(request.getBranch()),
+                RequestFields.required("pattern", request.getPattern()),
+                RequestFields.optional(request.getFrom()));
         ((ServerCallStreamObserver<byte[]>) out).setOnCancelHandler(() -> {}); // or a later event would throw
         Runnable close = watches.open(watch, exchange.admission(), FORMAT, new Sink(exchange, out));
         var unused = exchange.ended().whenCompleteAsync((nothing, fault) -> close.run(), threads);

@@ -1,7 +1,7 @@
 package io.revtree.server.grpc;
 
-import static io.revtree.server.message.Fields.optional;
-import static io.revtree.server.message.Fields.required;
+import static io.revtree.server.message.RequestFields.optional;
+import static io.revtree.server.message.RequestFields.required;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
@@ -15,17 +15,17 @@ import io.revtree.PageRequest;
 import io.revtree.Reference;
 import io.revtree.TransactionId;
 import io.revtree.internal.proto.value.NestedValue;
-import io.revtree.server.message.Fields;
 import io.revtree.server.message.LeafMessages;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
-import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.LogArguments;
@@ -70,7 +70,7 @@ final class Reads {
     static Node get(TreeService tree, GetRequest request) {
         TreeState state = tree.at(optional(request.getAt()));
         String path = required("path", request.getPath());
-        int depth = Fields.depth(request.getDepth());
+        int depth = RequestFields.depth(request.getDepth());
         Unrevealed unrevealed = new Unrevealed();
         NodeReader reader = request.getReveal() ? state.revealing(unrevealed) : state;
         Node.Builder node = Node.newBuilder();
@@ -96,12 +96,13 @@ final class Reads {
     static ListResponse list(TreeService tree, ListRequest request) {
         TreeState state = tree.at(optional(request.getAt()));
         ConfigPath container = state.place(required("path", request.getPath())).path();
-        int depth = Fields.depth(request.getDepth());
+        int depth = RequestFields.depth(request.getDepth());
         // An empty field is an unset one, so the empty key travels as the path of its child, which no key can be.
         String emptyKey = container.with("").toString();
         String after = request.getAfter().equals(emptyKey) ? "" : optional(request.getAfter());
         Page<String> page = state.keys(
-                container.toString(), new PageRequest(after, Fields.limit(request.getLimit()), request.getBegins()));
+                container.toString(),
+                new PageRequest(after, RequestFields.limit(request.getLimit()), request.getBegins()));
         String commit = state.commit().id().toString();
         ListResponse.Builder response = ListResponse.newBuilder().setCommit(commit);
         Unrevealed unrevealed = new Unrevealed();
@@ -130,7 +131,7 @@ final class Reads {
         TreeState state = tree.at(optional(request.getAt()));
         Search search = new Search(
                 required("pattern", request.getPattern()), request.getWhereList(), optional(request.getAfter()));
-        int limit = Fields.limit(request.getLimit());
+        int limit = RequestFields.limit(request.getLimit());
         Page<FoundNode> page = Page.ofNodes(state.find(search), limit);
         String commit = state.commit().id().toString();
         FindResponse.Builder response = FindResponse.newBuilder().setCommit(commit);
@@ -150,7 +151,7 @@ final class Reads {
                 required("text", request.getText()),
                 request.getPath().isEmpty() ? "/" : request.getPath(),
                 optional(request.getAfter()));
-        TextMatches part = state.search(search, Fields.limit(request.getLimit()));
+        TextMatches part = state.search(search, RequestFields.limit(request.getLimit()));
         String commit = state.commit().id().toString();
         SearchResponse.Builder response =
                 SearchResponse.newBuilder().setCommit(commit).setSearched(part.searched());
@@ -188,7 +189,7 @@ final class Reads {
     }
 
     static LogResponse log(TreeService tree, LogRequest request) {
-        int limit = Fields.limit(request.getLimit());
+        int limit = RequestFields.limit(request.getLimit());
         TreeState state = tree.at(optional(request.getAt()));
         LogQuery query = new LogArguments(
                         optional(request.getPath()),
@@ -257,7 +258,7 @@ final class Reads {
 
     static GetSchemaResponse schema(TreeService tree, GetSchemaRequest request) {
         TreeState state = tree.at(optional(request.getAt()));
-        Place place = state.place(request.getPath().isEmpty() ? "/" : request.getPath());
+        TypedPath place = state.place(request.getPath().isEmpty() ? "/" : request.getPath());
         return GetSchemaResponse.newBuilder()
                 .setType(place.type().getFullName())
                 .setContainer(place.isContainer())

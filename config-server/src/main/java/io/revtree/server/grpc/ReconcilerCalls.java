@@ -1,13 +1,13 @@
 package io.revtree.server.grpc;
 
-import static io.revtree.server.message.Fields.optional;
-import static io.revtree.server.message.Fields.required;
+import static io.revtree.server.message.RequestFields.optional;
+import static io.revtree.server.message.RequestFields.required;
 
 import com.google.protobuf.Empty;
 import io.revtree.ConfigChange;
-import io.revtree.server.message.Fields;
 import io.revtree.server.message.LeafMessages;
 import io.revtree.server.message.ReconcilerMessages;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Marks;
@@ -61,7 +61,7 @@ final class ReconcilerCalls {
                 request.getBelow().isEmpty() ? "/" : request.getBelow(),
                 request.getPending(),
                 optional(request.getAfter()),
-                Fields.limit(request.getLimit()));
+                RequestFields.limit(request.getLimit()));
         Page<TargetStatus> page = ReconcilerReads.page(tree.reconcilers(), required("name", request.getName()), query);
         ListTargetsResponse.Builder response = ListTargetsResponse.newBuilder();
         page.items().forEach(target -> response.addTargets(ReconcilerMessages.target(target)));

@@ -12,7 +12,7 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.revtree.server.Role;
-import io.revtree.server.message.Fields;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.proposal.ProposalCalls;
 import io.revtree.server.transport.ReplyRoom;
 import io.revtree.service.TreeService;
@@ -212,7 +212,7 @@ final class TreeMethods {
             exchange.caller().require(role);
             ReplyRoom.neverRefuse(exchange.request());
             refuseConditions(exchange.request().getHeaders());
-            Fields.refuseUnknown(request);
+            RequestFields.refuseUnknown(request);
             send(translation.apply(exchange, request), out);
             out.onCompleted();
         });

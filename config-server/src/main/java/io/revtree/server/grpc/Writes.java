@@ -1,7 +1,7 @@
 package io.revtree.server.grpc;
 
-import static io.revtree.server.message.Fields.optional;
-import static io.revtree.server.message.Fields.required;
+import static io.revtree.server.message.RequestFields.optional;
+import static io.revtree.server.message.RequestFields.required;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -12,7 +12,7 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.FieldPath;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.server.message.Fields;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeHead;
@@ -52,7 +52,7 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), false)
-                .confirming(Fields.deadline(
+                .confirming(RequestFields.deadline(
                         request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
                 .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> new MessageEdits(head).read(request), options);
@@ -64,7 +64,7 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), false)
-                .confirming(Fields.deadline(
+                .confirming(RequestFields.deadline(
                         request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
                 .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> restore, options);
@@ -76,7 +76,7 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), false)
-                .confirming(Fields.deadline(
+                .confirming(RequestFields.deadline(
                         request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
                 .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> undo, options);
@@ -99,7 +99,7 @@ final class Writes {
         Choices choices = choices(request.getTakeList(), request.getOnto());
         WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
                 .waiving(request.getIgnoreRules(), request.getKeepViolations())
-                .confirming(Fields.deadline(
+                .confirming(RequestFields.deadline(
                         request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
                 .by(Passage.of(request.getOverride(), request.getPropose()));
         return write(call, request.getBranch(), head -> write, options);
@@ -180,7 +180,7 @@ final class Writes {
                 case REMOVE -> new Edit.Remove(path);
                 case MOVE_TO -> new Edit.Move(path, required("move_to", edit.getMoveTo()));
                 case ASSIGN -> {
-                    Fields.refuseUnknown(edit.getAssign());
+                    RequestFields.refuseUnknown(edit.getAssign());
                     yield new Edit.Update(
                             path, new Patch.Assigned(edit.getAssign().getValuesList()));
                 }
@@ -192,7 +192,7 @@ final class Writes {
         }
 
         private static Patch patchOf(TreeProtos.FieldEdit edit, String name) {
-            Fields.refuseUnknown(edit);
+            RequestFields.refuseUnknown(edit);
             if (!edit.hasJson() && !edit.hasRemove()) {
                 throw RequestException.malformed(name + ": set lacks json or remove");
             }

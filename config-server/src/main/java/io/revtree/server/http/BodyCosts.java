@@ -2,7 +2,7 @@ package io.revtree.server.http;
 
 import io.revtree.server.transport.EditedNodes;
 import io.revtree.server.transport.PathPrefix;
-import io.revtree.server.transport.SchemaTypes;
+import io.revtree.server.transport.SchemaCosts;
 import io.revtree.service.TreeState;
 
 /**
@@ -14,7 +14,7 @@ import io.revtree.service.TreeState;
 public record BodyCosts(long workBytesMax) {
 
     /** Returns the estimate for the JSON or YAML that a call has received. */
-    public long ofJson(Call call) {
+    public long ofJson(HttpCall call) {
         byte[] body = call.received();
         if (body.length == 0) {
             return 0;
@@ -43,11 +43,11 @@ public record BodyCosts(long workBytesMax) {
         if (worst <= EditedNodes.ROUGH_BYTES_MAX || hasField) { // a field path can lead into free JSON
             return worst;
         }
-        SchemaTypes types = new SchemaTypes(head.schema());
+        SchemaCosts types = new SchemaCosts(head.schema());
         return types.leadsToFreeForm(path) ? worst : JsonCost.of(body, types);
     }
 
-    private static long ofYaml(Call call) {
+    private static long ofYaml(HttpCall call) {
         call.reserve((long) call.received().length * JsonCost.PER_BYTE_OF_YAML);
         return JsonCost.ofYaml(call.body(Reply.YAML));
     }

@@ -21,7 +21,7 @@ public final class JsonBody {
      * @param type the media type that it must have
      * @param itemsMax the greatest lengths of its outermost lists, by their places
      */
-    public static JsonPart read(Call call, String type, Map<String, Integer> itemsMax) {
+    public static JsonPart read(HttpCall call, String type, Map<String, Integer> itemsMax) {
         return JsonPart.parse(
                 "the body",
                 call.body(type),
@@ -30,14 +30,14 @@ public final class JsonBody {
     }
 
     /** Returns a body that is one value of the tree, as JSON or as YAML. */
-    public static JsonSource value(Call call) {
+    public static JsonSource value(HttpCall call) {
         return call.bodyType().equals(Reply.YAML)
                 ? new YamlText(call.body(Reply.YAML))
                 : read(call, Reply.JSON, Map.of());
     }
 
     /** Parses a body that is optional; returns null if there is none, and refuses one that is not JSON. */
-    public static @Nullable JsonPart readIfJson(Call call) {
+    public static @Nullable JsonPart readIfJson(HttpCall call) {
         if (call.received().length > EMPTY_BYTES_MAX && call.bodyType().equals(Reply.JSON)) {
             return read(call, Reply.JSON, Map.of());
         }
@@ -46,7 +46,7 @@ public final class JsonBody {
     }
 
     /** Refuses a body where none is read, so that {@code curl -d dry_run=true} changes nothing. */
-    public static void refuse(Call call) {
+    public static void refuse(HttpCall call) {
         Request request = call.request();
         if (Math.max(request.getLength(), Request.getContentBytesRead(request)) > EMPTY_BYTES_MAX) {
             throw HttpFault.badRequest(call.method() + " takes no body here; give its parameters in the URL's query");

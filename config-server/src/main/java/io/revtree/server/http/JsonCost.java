@@ -3,7 +3,7 @@ package io.revtree.server.http;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.revtree.ConfigPath;
-import io.revtree.server.transport.SchemaTypes;
+import io.revtree.server.transport.SchemaCosts;
 import io.revtree.service.yaml.YamlWeight;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,7 +50,7 @@ public final class JsonCost {
     private static final Prices FREE_FORM = new Prices(850, 1_500, 1_500, 600);
 
     private final byte[] json;
-    private final @Nullable SchemaTypes types;
+    private final @Nullable SchemaCosts types;
     private final Consumer<String> editedPaths;
     private long cost;
     private long stringBytes;
@@ -78,7 +78,7 @@ public final class JsonCost {
     /** True if the object has named a type that the schema does not have, so that its bytes are not parsed. */
     private boolean isOpaque;
 
-    private JsonCost(byte[] json, @Nullable SchemaTypes types, Consumer<String> editedPaths) {
+    private JsonCost(byte[] json, @Nullable SchemaCosts types, Consumer<String> editedPaths) {
         this.json = json;
         this.types = types;
         this.editedPaths = editedPaths;
@@ -89,7 +89,7 @@ public final class JsonCost {
      *
      * @param types those of the schema; null for the worst that any schema has
      */
-    public static long of(byte[] json, @Nullable SchemaTypes types) {
+    public static long of(byte[] json, @Nullable SchemaCosts types) {
         AtomicBoolean editsFreeFormNode = new AtomicBoolean();
         Consumer<String> check =
                 path -> editsFreeFormNode.compareAndSet(false, types != null && types.leadsToFreeForm(path));

@@ -26,7 +26,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
      *
      * @throws HttpFault for a condition that cannot be checked
      */
-    public static Preconditions of(Call call) {
+    public static Preconditions of(HttpCall call) {
         List<String> match = tags(call, MATCH);
         List<String> noneMatch = tags(call, NONE_MATCH);
         if (noneMatch != null && !noneMatch.isEmpty()) {
@@ -43,7 +43,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
      *
      * @param remedy what the client can do instead
      */
-    public static void refuse(Call call, String remedy) {
+    public static void refuse(HttpCall call, String remedy) {
         for (String header : List.of(MATCH, NONE_MATCH, UNMODIFIED)) {
             if (call.header(header) != null) {
                 throw HttpFault.badRequest(header + " cannot be checked here; " + remedy);
@@ -52,7 +52,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
     }
 
     /** Returns whether a read is answered with 304, as the client has what it would show. */
-    public static boolean isKnown(Call call, String tag) {
+    public static boolean isKnown(HttpCall call, String tag) {
         List<String> match = tags(call, MATCH);
         if (match != null && !match.isEmpty() && !match.contains(tag)) {
             throw RequestException.conditionFailed(
@@ -63,7 +63,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
     }
 
     /** Returns the bare tags in all lines of a header; none for {@code *}; null if the request does not have it. */
-    private static @Nullable List<String> tags(Call call, String header) {
+    private static @Nullable List<String> tags(HttpCall call, String header) {
         List<String> lines = call.request().getHeaders().getValuesList(header);
         if (lines.isEmpty()) {
             return null;

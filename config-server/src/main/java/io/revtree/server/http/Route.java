@@ -12,7 +12,7 @@ import java.util.function.Function;
  * @param role the least role of its callers
  * @param handler translates the request to a call of the service, and the result to an answer
  */
-public record Route(String method, String path, Role role, Function<Call, Answer> handler) {
+public record Route(String method, String path, Role role, Function<HttpCall, Answer> handler) {
 
     private static final String BELOW = "/*";
 

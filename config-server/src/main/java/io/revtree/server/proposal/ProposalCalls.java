@@ -1,11 +1,11 @@
 package io.revtree.server.proposal;
 
-import static io.revtree.server.message.Fields.optional;
-import static io.revtree.server.message.Fields.required;
+import static io.revtree.server.message.RequestFields.optional;
+import static io.revtree.server.message.RequestFields.required;
 
 import io.revtree.ChangeId;
-import io.revtree.server.message.Fields;
 import io.revtree.server.message.ProposalMessages;
+import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeService;
@@ -44,7 +44,7 @@ public final class ProposalCalls {
                         required("branch", request.getBranch()),
                         optional(request.getInto()),
                         required("title", request.getTitle()),
-                        Fields.deadline(
+                        RequestFields.deadline(
                                 request.hasConfirmWithin(),
                                 request.getConfirmWithin(),
                                 request.getConfirmWhenApplied())));

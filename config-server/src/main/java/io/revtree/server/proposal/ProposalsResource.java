@@ -4,7 +4,7 @@ import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.UnexpectedChangeException;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Parameters;
@@ -31,7 +31,7 @@ public final class ProposalsResource {
 
     private ProposalsResource() {}
 
-    public static Reply list(Call call) {
+    public static Reply list(HttpCall call) {
         boolean hasEnded = call.parameters().flag("all");
         String path = call.parameters().text("path");
         boolean hasStatus = call.parameters().flag("status");
@@ -40,7 +40,7 @@ public final class ProposalsResource {
         return Reply.json(out -> ProposalJson.list(out, all));
     }
 
-    public static Reply propose(Call call) {
+    public static Reply propose(HttpCall call) {
         JsonBody.refuse(call);
         Parameters parameters = call.parameters();
         String branch = parameters.required("branch");
@@ -54,7 +54,7 @@ public final class ProposalsResource {
     }
 
     /** Answers with a review, which has one page of all changes or of one group, and on request one page of the groups. */
-    public static Reply review(Call call) {
+    public static Reply review(HttpCall call) {
         Parameters parameters = call.parameters();
         int changesMax = parameters.changesMax();
         int offset = parameters.number("offset", 0, 0, Integer.MAX_VALUE);
@@ -93,7 +93,7 @@ public final class ProposalsResource {
                         .toList());
     }
 
-    public static Reply approve(Call call) {
+    public static Reply approve(HttpCall call) {
         JsonBody.refuse(call);
         int changesMax = call.parameters().changesMax();
         String expected = call.parameters().required("expect");
@@ -105,14 +105,14 @@ public final class ProposalsResource {
         }
     }
 
-    public static Reply reject(Call call) {
+    public static Reply reject(HttpCall call) {
         JsonBody.refuse(call);
         String reason = call.parameters().text("reason");
         call.parameters().refuseOthers();
         return reply(call.tree().proposals().reject(id(call), reason));
     }
 
-    public static Reply land(Call call) {
+    public static Reply land(HttpCall call) {
         JsonBody.refuse(call);
         int changesMax = call.parameters().changesMax();
         String expected = call.parameters().text("expect");
@@ -129,7 +129,7 @@ public final class ProposalsResource {
         }
     }
 
-    private static long id(Call call) {
+    private static long id(HttpCall call) {
         String id = call.path().substring(PATH.length() + 1).split("/", 2)[0];
         if (!id.matches("\\d{1,18}")) {
             throw HttpFault.badRequest("the id of a proposal is a whole number; GET " + PATH + " lists them");
@@ -141,7 +141,7 @@ public final class ProposalsResource {
         return Reply.json(out -> ProposalJson.proposal(out, proposal));
     }
 
-    private static Reply reply(Call call, Review review) {
+    private static Reply reply(HttpCall call, Review review) {
         return Reply.json(out -> ProposalJson.review(out, review, call.json()));
     }
 }

@@ -4,7 +4,7 @@ import io.revtree.Commit;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.internal.proto.json.JsonPart;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Parameters;
@@ -25,7 +25,7 @@ public final class CommitsResource {
     private CommitsResource() {}
 
     /** Makes one commit of the edits in the body. */
-    public static Reply commit(Call call) {
+    public static Reply commit(HttpCall call) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
         body.refuseOthers("message", "base", "require", "edits", "decisions");
         WriteCall write = new WriteCall(call).deciding(body);
@@ -34,27 +34,27 @@ public final class CommitsResource {
         return write.reply(edits, (outcome, reply) -> reply.with(201));
     }
 
-    public static Reply merge(Call call) {
+    public static Reply merge(HttpCall call) {
         return merging(call).reply(new Write.Merge(revision(call)));
     }
 
-    public static Reply revert(Call call) {
+    public static Reply revert(HttpCall call) {
         return merging(call).reply(new Write.Revert(revision(call)));
     }
 
-    public static Reply cherryPick(Call call) {
+    public static Reply cherryPick(HttpCall call) {
         return merging(call).reply(new Write.CherryPick(revision(call)));
     }
 
     /** Takes back the newest change of {@code path}, or of its value {@code field}, that is not undone yet. */
-    public static Reply undo(Call call) {
+    public static Reply undo(HttpCall call) {
         String path = Objects.requireNonNullElse(call.parameters().text("path"), "/");
         String field = call.parameters().text("field");
         return merging(call).reply(new Write.Undo(path, field == null ? null : NodeValues.path(field)));
     }
 
     /** Returns {@code path} to its state in {@code rev}. */
-    public static Reply restore(Call call) {
+    public static Reply restore(HttpCall call) {
         WriteCall write = deciding(call);
         Preconditions.refuse(call, "give base, the commit that was read; it does for path what require does");
         String revision = revision(call);
@@ -63,16 +63,16 @@ public final class CommitsResource {
     }
 
     /** Answers with the plan of a folder. It shows nothing that a reader cannot read. */
-    public static Reply plan(Call call) {
+    public static Reply plan(HttpCall call) {
         return applying(call, new WriteCall(call).previewing(), true);
     }
 
     /** Makes one commit of the files of a folder. */
-    public static Reply apply(Call call) {
+    public static Reply apply(HttpCall call) {
         return applying(call, new WriteCall(call), false);
     }
 
-    private static Reply applying(Call call, WriteCall write, boolean isPlan) {
+    private static Reply applying(HttpCall call, WriteCall write, boolean isPlan) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
         body.refuseOthers("name", "patterns", "exported", "exported_patterns", "files", "message", "decisions");
         Preconditions.refuse(call, "give expect, the change_id of the plan");
@@ -104,18 +104,18 @@ public final class CommitsResource {
         return text == null ? -1 : Long.parseLong(text);
     }
 
-    private static String revision(Call call) {
+    private static String revision(HttpCall call) {
         return call.parameters().required("rev");
     }
 
-    private static WriteCall merging(Call call) {
+    private static WriteCall merging(HttpCall call) {
         WriteCall write = deciding(call);
         Preconditions.refuse(
                 call, "changes by others are merged, or are conflicts; POST /v1/commits has base and require");
         return write;
     }
 
-    private static WriteCall deciding(Call call) {
+    private static WriteCall deciding(HttpCall call) {
         JsonPart body = JsonBody.readIfJson(call);
         if (body != null) {
             body.refuseOthers("message", "decisions");

@@ -1,6 +1,6 @@
 package io.revtree.server.resource;
 
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Reply;
@@ -17,7 +17,7 @@ final class DeadlinesResource {
 
     private DeadlinesResource() {}
 
-    static Reply list(Call call) {
+    static Reply list(HttpCall call) {
         call.parameters().refuseOthers();
         List<DeadlineStatus> all = call.tree().confirmations().unconfirmed();
         Set<DeadlineStatus> decidable =
@@ -33,16 +33,16 @@ final class DeadlinesResource {
         });
     }
 
-    static Reply status(Call call) {
+    static Reply status(HttpCall call) {
         return reply(call.tree().confirmations().status(revision(call)));
     }
 
-    static Reply confirm(Call call) {
+    static Reply confirm(HttpCall call) {
         JsonBody.refuse(call);
         return reply(call.tree().confirmations().confirm(revision(call)));
     }
 
-    static Reply extend(Call call) {
+    static Reply extend(HttpCall call) {
         JsonBody.refuse(call);
         Duration more = call.parameters().duration("by");
         String revision = revision(call);
@@ -52,13 +52,13 @@ final class DeadlinesResource {
         return reply(call.tree().confirmations().extend(revision, more));
     }
 
-    static Reply rollback(Call call) {
+    static Reply rollback(HttpCall call) {
         JsonBody.refuse(call);
         return reply(call.tree().confirmations().rollback(revision(call)));
     }
 
     /** Returns the parameter {@code rev}, and refuses those that were not read before it. */
-    private static @Nullable String revision(Call call) {
+    private static @Nullable String revision(HttpCall call) {
         String revision = call.parameters().text("rev");
         call.parameters().refuseOthers();
         if (revision != null && revision.isEmpty()) {

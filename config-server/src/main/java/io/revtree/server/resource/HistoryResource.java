@@ -6,7 +6,7 @@ import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.TransactionId;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.StreamedList;
@@ -33,7 +33,7 @@ public final class HistoryResource {
     private HistoryResource() {}
 
     /** Answers with the commits up to {@code at} that {@code path}, {@code author}, {@code message}, {@code since} and {@code until} select. */
-    public static Reply log(Call call) {
+    public static Reply log(HttpCall call) {
         Parameters parameters = call.parameters();
         int shown = parameters.number("changes", 0, 0, CHANGES_MAX);
         TreeState state = call.state();
@@ -84,7 +84,7 @@ public final class HistoryResource {
     }
 
     /** Answers with one commit, and with its changes if its first parent is kept. */
-    public static Reply commit(Call call) {
+    public static Reply commit(HttpCall call) {
         int changesMax = call.parameters().changesMax();
         call.parameters().refuseOthers();
         Commit commit = call.tree().at(call.nameBelow("/v1/commits")).commit();
@@ -96,7 +96,7 @@ public final class HistoryResource {
     }
 
     /** Answers with the changes between {@code from} and {@code to}, which are written while they are computed. */
-    public static Reply diff(Call call) {
+    public static Reply diff(HttpCall call) {
         Parameters parameters = call.parameters();
         DiffRequest request = new DiffRequest(
                 parameters.required("from"),
@@ -124,7 +124,7 @@ public final class HistoryResource {
     }
 
     /** Answers for each field of the node at {@code path} with the commit that set it. */
-    public static Reply blame(Call call) {
+    public static Reply blame(HttpCall call) {
         TreeState state = call.state();
         String path = call.parameters().required("path");
         boolean isFirstParent = call.parameters().flag("first_parent");
@@ -147,7 +147,7 @@ public final class HistoryResource {
     }
 
     /** Answers whether the commit of a transaction has landed. */
-    public static Reply transaction(Call call) {
+    public static Reply transaction(HttpCall call) {
         call.parameters().refuseOthers();
         boolean hasLanded = call.tree().landed(TransactionId.parse(call.nameBelow("/v1/transactions")));
         return Reply.object(out -> out.name("committed").value(hasLanded));

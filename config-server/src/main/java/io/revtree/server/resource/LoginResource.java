@@ -2,7 +2,7 @@ package io.revtree.server.resource;
 
 import io.revtree.FaultKind;
 import io.revtree.server.http.Answer;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
@@ -50,7 +50,7 @@ public final class LoginResource {
     }
 
     /** Begins a session for a caller who sent a token. */
-    Answer.Direct begin(Call call) {
+    Answer.Direct begin(HttpCall call) {
         call.parameters().refuseOthers();
         return (response, callback) -> {
             if (!Sessions.isInSession(call.request())) { // a session begins no further one, which would depend on it
@@ -62,7 +62,7 @@ public final class LoginResource {
     }
 
     /** Ends the session of a browser. */
-    Answer.Direct end(Call call) {
+    Answer.Direct end(HttpCall call) {
         call.parameters().refuseOthers();
         return (response, callback) -> {
             sessions.end(call.request(), response);

@@ -5,11 +5,11 @@ import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.internal.proto.value.NestedValue;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Reply;
-import io.revtree.service.Place;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
@@ -23,10 +23,10 @@ final class ParseResource {
 
     private ParseResource() {}
 
-    static Reply reply(Call call) {
+    static Reply reply(HttpCall call) {
         TreeState head = call.head();
         TreeState state = call.parameters().text("at") == null ? head : call.state();
-        Place place = state.place(call.parameters().required("path"));
+        TypedPath place = state.place(call.parameters().required("path"));
         String field = call.parameters().text("field");
         Set<String> located = new LinkedHashSet<>(call.parameters().all("locate"));
         call.parameters().refuseOthers();
@@ -59,12 +59,12 @@ final class ParseResource {
     /** A value, and the places of its parts in its text. */
     private record Parsed(NestedValue value, SourceMap map) {}
 
-    private static Parsed node(SourceMap.Source source, Place place, Message node) {
+    private static Parsed node(SourceMap.Source source, TypedPath place, Message node) {
         return new Parsed(NodeValues.of(source.schema(), node), source.ofNode(place.path(), node));
     }
 
     /** Returns the value that a field would have. The stored node gives the way to it its elements, and each Any its type. */
-    private static Parsed valueAt(SourceMap.Source source, TreeState state, Place place, FieldPath field) {
+    private static Parsed valueAt(SourceMap.Source source, TreeState state, TypedPath place, FieldPath field) {
         Message node = place.isContainer()
                 ? DynamicMessage.getDefaultInstance(place.type())
                 : state.get(place.path().toString(), 0);

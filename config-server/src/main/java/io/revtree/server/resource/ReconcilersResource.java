@@ -1,6 +1,6 @@
 package io.revtree.server.resource;
 
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Parameters;
@@ -31,7 +31,7 @@ final class ReconcilersResource {
     private ReconcilersResource() {}
 
     /** Answers with all reconcilers, and with their marks for {@code path} and each {@code child}. */
-    static Reply list(Call call) {
+    static Reply list(HttpCall call) {
         String path = call.parameters().text("path");
         List<String> children = call.parameters().all("child");
         call.parameters().refuseOthers();
@@ -57,14 +57,14 @@ final class ReconcilersResource {
         });
     }
 
-    static Reply status(Call call) {
+    static Reply status(HttpCall call) {
         call.parameters().refuseOthers();
         ReconcilerStatus status = call.tree().reconcilers().status(name(call));
         return Reply.object(out -> ReconcilerJson.status(out, status));
     }
 
     /** Answers with one page of the targets that {@code below} and {@code pending} select. */
-    static Reply targets(Call call) {
+    static Reply targets(HttpCall call) {
         Parameters parameters = call.parameters();
         TargetQuery query = new TargetQuery(
                 Objects.requireNonNullElse(parameters.text("below"), "/"),
@@ -90,7 +90,7 @@ final class ReconcilersResource {
     }
 
     /** Answers with the target at {@code path}, and with the changes that it has not got yet. */
-    static Reply target(Call call) {
+    static Reply target(HttpCall call) {
         String path = call.parameters().required("path");
         int max = call.parameters().changesMax();
         call.parameters().refuseOthers();
@@ -108,7 +108,7 @@ final class ReconcilersResource {
     }
 
     /** Answers for each {@code rev} how far it has arrived. */
-    static Reply arrivals(Call call) {
+    static Reply arrivals(HttpCall call) {
         List<String> revisions = call.parameters().all("rev");
         call.parameters().refuseOthers();
         List<Arrival> all = ReconcilerReads.arrivals(call.tree().reconcilers(), name(call), revisions);
@@ -124,7 +124,7 @@ final class ReconcilersResource {
     }
 
     /** Makes the target at {@code path} due, or with {@code all} those that have failed or drifted. */
-    static Reply retry(Call call) {
+    static Reply retry(HttpCall call) {
         String path = call.parameters().text("path");
         boolean isAll = call.parameters().flag("all");
         String name = nameOfWrite(call);
@@ -136,28 +136,28 @@ final class ReconcilersResource {
         return Reply.object(out -> out.name("retried").value(retried));
     }
 
-    static Reply pause(Call call) {
+    static Reply pause(HttpCall call) {
         call.tree().reconcilers().pause(nameOfWrite(call), call.caller().name());
         return status(call);
     }
 
-    static Reply resume(Call call) {
+    static Reply resume(HttpCall call) {
         call.tree().reconcilers().resume(nameOfWrite(call));
         return status(call);
     }
 
-    static Reply forget(Call call) {
+    static Reply forget(HttpCall call) {
         call.tree().reconcilers().forget(nameOfWrite(call));
         return Reply.empty(204);
     }
 
-    private static String nameOfWrite(Call call) {
+    private static String nameOfWrite(HttpCall call) {
         call.parameters().refuseOthers();
         JsonBody.refuse(call);
         return name(call);
     }
 
-    private static String name(Call call) {
+    private static String name(HttpCall call) {
         return call.nameBelow(PREFIX).split("/", 2)[0];
     }
 }

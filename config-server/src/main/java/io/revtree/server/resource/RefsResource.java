@@ -4,7 +4,7 @@ import io.revtree.Commit;
 import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Preconditions;
@@ -32,7 +32,7 @@ public enum RefsResource {
     }
 
     /** Answers with the commit of a name, or without a name with all that {@code begins} and {@code limit} leave. */
-    public Reply get(Call call) {
+    public Reply get(HttpCall call) {
         String name = name(call);
         if (name.isEmpty()) {
             return list(call);
@@ -46,7 +46,7 @@ public enum RefsResource {
         return Preconditions.isKnown(call, tag) ? Reply.empty(304).tagged(tag) : reply(commit);
     }
 
-    private Reply list(Call call) {
+    private Reply list(HttpCall call) {
         String begins = Objects.requireNonNullElse(call.parameters().text("begins"), "");
         int limit = call.parameters().number("limit", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
         call.parameters().refuseOthers();
@@ -55,7 +55,7 @@ public enum RefsResource {
     }
 
     /** Lets a name stand for the revision {@code at}. */
-    public Reply set(Call call) {
+    public Reply set(HttpCall call) {
         String name = nameOfWrite(call);
         String revision = call.parameters().text("at");
         call.parameters().refuseOthers();
@@ -63,7 +63,7 @@ public enum RefsResource {
                 call.tree().setRef(kind, name, revision, Preconditions.of(call).onRef()));
     }
 
-    public Reply delete(Call call) {
+    public Reply delete(HttpCall call) {
         String name = nameOfWrite(call);
         call.parameters().refuseOthers();
         call.tree().deleteRef(kind, name, Preconditions.of(call).onRef());
@@ -71,7 +71,7 @@ public enum RefsResource {
     }
 
     /** Answers for each {@code rev} with the numbers of commits by which it is ahead of {@code base} and behind it. */
-    public static Reply divergence(Call call) {
+    public static Reply divergence(HttpCall call) {
         List<String> revisions = call.parameters().all("rev");
         String base = Objects.requireNonNullElse(
                 call.parameters().text("base"), call.tree().branch());
@@ -101,7 +101,7 @@ public enum RefsResource {
     }
 
     /** Answers with the deleted branches that can be brought back. */
-    public static Reply deleted(Call call) {
+    public static Reply deleted(HttpCall call) {
         call.parameters().refuseOthers();
         List<DeletedBranch> all = call.tree().deletedBranches();
         return Reply.object(out -> {
@@ -118,7 +118,7 @@ public enum RefsResource {
     }
 
     /** Keeps {@code rev} from prunes for the folder {@code name}, which was exported from it with each {@code pattern}. */
-    static Reply keepExport(Call call) {
+    static Reply keepExport(HttpCall call) {
         String folder = call.parameters().required("name");
         String revision = call.parameters().required("rev");
         List<String> patterns = call.parameters().all("pattern");
@@ -133,7 +133,7 @@ public enum RefsResource {
                 .tagged(commit.id().toString());
     }
 
-    private String nameOfWrite(Call call) {
+    private String nameOfWrite(HttpCall call) {
         String name = name(call);
         if (name.isEmpty() && call.parameters().text("name") == null) {
             throw HttpFault.notAllowed(call.method(), "GET");
@@ -143,7 +143,7 @@ public enum RefsResource {
     }
 
     /** Returns the name from the URL's path, or from the parameter {@code name} for one with slashes. */
-    private String name(Call call) {
+    private String name(HttpCall call) {
         String inUrl = call.nameBelow(prefix);
         String parameter = call.parameters().text("name");
         if (parameter != null && !inUrl.isEmpty() && !inUrl.equals(parameter)) {

@@ -3,7 +3,7 @@ package io.revtree.server.resource;
 import com.google.gson.stream.JsonWriter;
 import io.revtree.ConfigPath;
 import io.revtree.Region;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
@@ -24,7 +24,7 @@ final class RightsResource {
 
     private RightsResource() {}
 
-    static Reply reply(Call call) {
+    static Reply reply(HttpCall call) {
         Parameters parameters = call.parameters();
         String path = Objects.requireNonNullElse(parameters.text("path"), "/");
         String branch = Objects.requireNonNullElse(

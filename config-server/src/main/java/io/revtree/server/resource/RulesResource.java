@@ -4,7 +4,7 @@ import com.google.gson.stream.JsonWriter;
 import io.revtree.Reference;
 import io.revtree.Violation;
 import io.revtree.internal.proto.value.NestedValue;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.StreamedList;
 import io.revtree.service.TreeState;
@@ -22,7 +22,7 @@ final class RulesResource {
     private RulesResource() {}
 
     /** Answers with the violations of the state {@code at}, and with their number. */
-    static Reply violations(Call call) {
+    static Reply violations(HttpCall call) {
         TreeState state = call.state();
         int limit = limit(call);
         call.parameters().refuseOthers();
@@ -36,7 +36,7 @@ final class RulesResource {
     }
 
     /** Answers with the references from and to {@code path}, and with the containers to which its node can refer. */
-    static Reply references(Call call) {
+    static Reply references(HttpCall call) {
         TreeState state = call.state();
         String path = call.parameters().required("path");
         boolean isOutgoingOnly = call.parameters().flag("outgoing");
@@ -68,7 +68,7 @@ final class RulesResource {
                 .showing(state.commit());
     }
 
-    private static int limit(Call call) {
+    private static int limit(HttpCall call) {
         return call.parameters().number("limit", Integer.MAX_VALUE, 0, Integer.MAX_VALUE);
     }
 

@@ -2,7 +2,7 @@ package io.revtree.server.resource;
 
 import com.google.protobuf.ByteString;
 import io.revtree.FieldPath;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.Reply;
 import io.revtree.service.TreeHead;
 import io.revtree.service.value.NodeValues;
@@ -12,7 +12,7 @@ final class SealResource {
 
     private SealResource() {}
 
-    static Reply reply(Call call) {
+    static Reply reply(HttpCall call) {
         TreeHead head = call.head();
         String path = call.parameters().required("path");
         FieldPath field = NodeValues.path(call.parameters().required("field"));

@@ -1,7 +1,7 @@
 package io.revtree.server.resource;
 
 import io.revtree.Region;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.Reply;
 import io.revtree.server.login.Sessions;
 import io.revtree.service.access.Permit;
@@ -21,7 +21,7 @@ public final class ServerResource {
     private ServerResource() {}
 
     /** Answers who sends the request, what the caller may do, and which branch the tree is. */
-    public static Reply caller(Call call) {
+    public static Reply caller(HttpCall call) {
         call.parameters().refuseOthers();
         Permit permit = call.permit();
         String issuer = permit.caller().issuer();
@@ -46,7 +46,7 @@ public final class ServerResource {
     }
 
     /** Answers with the OpenAPI description, for generators of clients. */
-    public static Reply description(Call call) {
+    public static Reply description(HttpCall call) {
         call.parameters().refuseOthers();
         String url = call.link("").isEmpty() ? "/" : call.link("");
         return new Reply(200, Map.of(), Reply.JSON, out -> {
@@ -60,7 +60,7 @@ public final class ServerResource {
     }
 
     /** Answers with the metrics, in the format of Prometheus. They count what happens in all of the tree. */
-    public static Reply metrics(Call call, Supplier<String> metrics) {
+    public static Reply metrics(HttpCall call, Supplier<String> metrics) {
         call.parameters().refuseOthers();
         if (!call.permit().readsAll()) {
             throw call.permit().refusal("read the metrics, which need the right to read /**");

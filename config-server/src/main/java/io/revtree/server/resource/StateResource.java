@@ -2,7 +2,7 @@ package io.revtree.server.resource;
 
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
@@ -24,7 +24,7 @@ public final class StateResource {
     private StateResource() {}
 
     /** Answers with the commit and the schema of the revision {@code at}, or of the newest state of {@code branch}. */
-    public static Reply state(Call call) {
+    public static Reply state(HttpCall call) {
         boolean isOfBranch = call.parameters().text("branch") != null;
         if (call.parameters().text("at") != null && isOfBranch) {
             throw HttpFault.badRequest("at and branch both name a state; give one of them");
@@ -43,7 +43,7 @@ public final class StateResource {
     }
 
     /** Answers whether there is a node at {@code path}. */
-    public static Reply exists(Call call) {
+    public static Reply exists(HttpCall call) {
         TreeState state = call.state();
         String path = call.parameters().required("path");
         call.parameters().refuseOthers();
@@ -52,7 +52,7 @@ public final class StateResource {
     }
 
     /** Answers with one page of the keys in the container {@code path}, and with the number of all. */
-    public static Reply keys(Call call) {
+    public static Reply keys(HttpCall call) {
         TreeState state = call.state();
         String path = call.parameters().required("path");
         PageRequest page = call.parameters().page();
@@ -72,7 +72,7 @@ public final class StateResource {
     }
 
     /** Answers with the nodes that match {@code pattern} and each {@code where}, in the order of their paths. */
-    public static Reply find(Call call) {
+    public static Reply find(HttpCall call) {
         TreeState state = call.state();
         Parameters parameters = call.parameters();
         Search search = new Search(parameters.required("pattern"), parameters.all("where"), parameters.text("after"));
@@ -105,7 +105,7 @@ public final class StateResource {
     }
 
     /** Answers with one part of the search for {@code text} in the keys and values at {@code path} and below it. */
-    public static Reply search(Call call) {
+    public static Reply search(HttpCall call) {
         TreeState state = call.state();
         Parameters parameters = call.parameters();
         TextSearch search = new TextSearch(

@@ -2,7 +2,7 @@ package io.revtree.server.resource;
 
 import io.revtree.FaultKind;
 import io.revtree.server.http.Answer;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.store.KvStore;
@@ -32,11 +32,11 @@ public final class StoreResource implements AutoCloseable {
     }
 
     /** Carries out one operation. That of a watch lasts as long as the client listens. */
-    Answer.Direct operate(Call call) {
+    Answer.Direct operate(HttpCall call) {
         return (response, callback) -> answer(call, response, callback);
     }
 
-    private void answer(Call call, Response response, Callback callback) throws IOException {
+    private void answer(HttpCall call, Response response, Callback callback) throws IOException {
         if (service == null) {
             throw new HttpFault(404, FaultKind.NOT_FOUND, "this server does not offer its store");
         }

@@ -8,7 +8,7 @@ import io.revtree.LimitExceededException;
 import io.revtree.PageRequest;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Preconditions;
@@ -18,8 +18,8 @@ import io.revtree.server.http.ValueForm;
 import io.revtree.server.http.YamlReply;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
-import io.revtree.service.Place;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.json.RawJsonWriter;
@@ -32,14 +32,14 @@ import java.util.function.Supplier;
 /** One read of a node, a value in it or a page of a container: {@code GET /v1/tree/PATH}. Used by one thread. */
 final class TreeRead {
 
-    private final Call call;
+    private final HttpCall call;
     private final String path;
     private final boolean reveals;
     private final boolean isBinary;
     private final TreeState state;
     private final Unrevealed unrevealed = new Unrevealed();
 
-    private TreeRead(Call call) {
+    private TreeRead(HttpCall call) {
         this.call = call;
         this.isBinary = ValueForm.of(call.request()).isBinary();
         this.path = TreeResource.path(call);
@@ -50,7 +50,7 @@ final class TreeRead {
         this.state = call.state();
     }
 
-    static Reply reply(Call call) {
+    static Reply reply(HttpCall call) {
         TreeRead read = new TreeRead(call);
         FieldPath field = TreeResource.field(call);
         Reply reply = field == null ? read.place() : read.value(field);
@@ -71,7 +71,7 @@ final class TreeRead {
     private Reply place() {
         Parameters parameters = call.parameters();
         int depth = parameters.depth();
-        Place place = state.place(path);
+        TypedPath place = state.place(path);
         boolean isContainer = parameters.text("container") == null ? place.isContainer() : parameters.flag("container");
         PageRequest page = isContainer ? parameters.page() : null;
         boolean isTagged = parameters.text("etag") == null || parameters.flag("etag");

@@ -10,14 +10,14 @@ import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.service.Outcome;
-import io.revtree.service.Place;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
@@ -37,7 +37,7 @@ public final class TreeResource {
     private TreeResource() {}
 
     /** Returns the path in the tree, from the URL's path as it was sent, or else from the parameter {@code path}. */
-    static String path(Call call) {
+    static String path(HttpCall call) {
         String inUrl = call.path().substring(TreeUrl.PREFIX.length());
         String parameter = call.parameters().text("path");
         if (parameter == null) {
@@ -50,13 +50,13 @@ public final class TreeResource {
     }
 
     /** Returns the value inside the node that the parameter {@code field} names; null for the whole node. */
-    static @Nullable FieldPath field(Call call) {
+    static @Nullable FieldPath field(HttpCall call) {
         String field = call.parameters().text("field");
         return field == null ? null : NodeValues.path(field);
     }
 
     /** Replaces the own fields of a node, or with {@code depth=all} everything below it too; or creates the node. */
-    public static Reply put(Call call) {
+    public static Reply put(HttpCall call) {
         String path = path(call);
         FieldPath field = field(call);
         if (field != null) {
@@ -70,12 +70,12 @@ public final class TreeResource {
         return write(call, new Edit.Put(path, message(call, path, false), depth < 0), depth < 0);
     }
 
-    public static Reply patch(Call call) {
+    public static Reply patch(HttpCall call) {
         String path = path(call);
         return write(call, new Edit.Update(path, new Patch.Merge(JsonBody.read(call, PATCH_TYPE, Map.of()))), false);
     }
 
-    public static Reply add(Call call) {
+    public static Reply add(HttpCall call) {
         String path = path(call);
         FieldPath list = field(call);
         if (list != null) {
@@ -84,7 +84,7 @@ public final class TreeResource {
         return write(call, new Edit.Add(path, message(call, path, true), false), true);
     }
 
-    public static Reply remove(Call call) {
+    public static Reply remove(HttpCall call) {
         String path = path(call);
         JsonBody.refuse(call);
         FieldPath field = field(call);
@@ -92,12 +92,12 @@ public final class TreeResource {
     }
 
     /** Sets or removes one value of a node. */
-    private static Reply writeValue(Call call, String path, FieldPath field, @Nullable JsonSource value) {
+    private static Reply writeValue(HttpCall call, String path, FieldPath field, @Nullable JsonSource value) {
         return write(call, new Edit.Update(path, new Patch.Value(field, value)), false);
     }
 
-    private static Message message(Call call, String path, boolean inContainer) {
-        Place place = call.head().place(path);
+    private static Message message(HttpCall call, String path, boolean inContainer) {
+        TypedPath place = call.head().place(path);
         if (place.isContainer() != inContainer) {
             throw new NotAContainerException(
                     path,
@@ -111,7 +111,7 @@ public final class TreeResource {
      *
      * @param isWhole whether the edit concerns everything below its place
      */
-    private static Reply write(Call call, Edit edit, boolean isWhole) {
+    private static Reply write(HttpCall call, Edit edit, boolean isWhole) {
         List<Condition> conditions = Preconditions.of(call).onPlace(edit.path(), isWhole);
         boolean isAdded = edit instanceof Edit.Add;
         ConfigPath place = call.head().place(edit.path()).path();

@@ -2,7 +2,7 @@ package io.revtree.server.resource;
 
 import com.google.gson.JsonPrimitive;
 import io.revtree.server.http.Answer;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.ServerSentEvents;
 import io.revtree.server.http.ValueForm;
 import io.revtree.server.transport.SlicedWrite;
@@ -30,11 +30,11 @@ public final class WatchResource {
     }
 
     /** Starts a stream of events. The response stays open when this returns. */
-    Answer.Direct watch(Call call) {
+    Answer.Direct watch(HttpCall call) {
         return (response, callback) -> open(call, response, callback);
     }
 
-    private void open(Call call, Response response, Callback callback) {
+    private void open(HttpCall call, Response response, Callback callback) {
         ServerSentEvents format = new ServerSentEvents(
                 tree, ValueForm.of(call.request()), call.parameters().changesMax());
         String pattern = call.parameters().required("pattern");

@@ -5,7 +5,7 @@ import io.revtree.Commit;
 import io.revtree.MergeChoice;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.internal.proto.json.JsonPart;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Problem;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 /** A request for one commit: the parameters that all writes share, and their answer. Used by one thread. */
 final class WriteCall {
 
-    private final Call call;
+    private final HttpCall call;
     private @Nullable String message;
     private Choices choices = Choices.NONE;
     private boolean isAlwaysDryRun;
 
-    WriteCall(Call call) {
+    WriteCall(HttpCall call) {
         this.call = call;
         this.message = call.parameters().text("message");
     }

@@ -3,7 +3,7 @@ package io.revtree.server.schema;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.internal.proto.schema.SchemaText;
-import io.revtree.server.http.Call;
+import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Reply;
 import java.util.List;
@@ -35,17 +35,17 @@ public final class SchemaResource {
 
     private SchemaResource() {}
 
-    public static Reply reply(Call call) {
+    public static Reply reply(HttpCall call) {
         Reply reply = switch (format(call)) {
             case TEXT -> text(call);
             case SET -> set(call);
-            case PLACE -> PlaceResource.reply(call);
+            case PLACE -> PathSchemaResource.reply(call);
             default -> throw HttpFault.badRequest("the format is proto, descriptor-set or json");
         };
         return reply.with("Vary", HttpHeader.ACCEPT.asString());
     }
 
-    private static String format(Call call) {
+    private static String format(HttpCall call) {
         String given = call.parameters().text("format");
         if (given != null) {
             return given;
@@ -61,7 +61,7 @@ public final class SchemaResource {
                 .orElse(TEXT);
     }
 
-    private static Reply text(Call call) {
+    private static Reply text(HttpCall call) {
         Schema schema = call.state().schema();
         List<String> names = call.parameters().all("name");
         boolean isAll = call.parameters().flag("all");
@@ -71,7 +71,7 @@ public final class SchemaResource {
         return Reply.text("text/plain; charset=utf-8", SchemaText.joined(isAll ? text.all() : text.of(wanted)));
     }
 
-    private static Reply set(Call call) {
+    private static Reply set(HttpCall call) {
         Schema schema = call.state().schema();
         call.parameters().refuseOthers();
         return new Reply(200, Map.of(), "application/protobuf", schema.files()::writeTo);

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas reads the nodes
  */
-record Answers(Schemas schemas) {
+record Answers(ReceivedSchemas schemas) {
 
     /** Parses an answer or an event, and takes up the schemas in it. */
     JsonObject parse(String text) {

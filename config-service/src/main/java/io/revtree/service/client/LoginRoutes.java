@@ -90,6 +90,6 @@ public final class LoginRoutes {
     }
 
     private Connection connection(Credentials credentials) {
-        return new Connection(address, credentials, new Answers(new Schemas()));
+        return new Connection(address, credentials, new Answers(new ReceivedSchemas()));
     }
 }

@@ -17,9 +17,9 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
-import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
@@ -82,12 +82,12 @@ class RemoteState implements TreeState {
     }
 
     @Override
-    public Place place(String path) {
+    public TypedPath place(String path) {
         return path.equals("/")
-                ? Place.of(schema.root(), ConfigPath.ROOT)
+                ? TypedPath.of(schema.root(), ConfigPath.ROOT)
                 : connection.json(
                         read("schema", path),
-                        place -> Place.of(schema.root(), ConfigPath.parse(Answers.text(place, "path"))));
+                        place -> TypedPath.of(schema.root(), ConfigPath.parse(Answers.text(place, "path"))));
     }
 
     @Override

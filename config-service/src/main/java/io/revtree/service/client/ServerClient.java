@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerClient implements TreeService, AutoCloseable {
 
-    private final Answers answers = new Answers(new Schemas());
+    private final Answers answers = new Answers(new ReceivedSchemas());
     private final JsonCodec codec = JsonCodec.ofSchemas(this::schemaOf, Schema::root, Schema::anyTypes)
             .withSecrets(type -> schemaOf(type).secretFields());
     private final Connection connection;

@@ -11,8 +11,8 @@ import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonPart;
-import io.revtree.service.Place;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class FolderJson {
             if (!covered.isFile(path.text())) {
                 throw path.refusal("the path matches no pattern; correct it, or add its pattern");
             }
-            Descriptor type = Place.of(root, ConfigPath.parse(path.text())).type();
+            Descriptor type = TypedPath.of(root, ConfigPath.parse(path.text())).type();
             if (files.put(path.text(), codec.read(file.required("value"), type)) != null) {
                 throw path.refusal("another file has this path; give each node once");
             }

@@ -12,7 +12,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
-import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.PathDeclaration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,10 +145,10 @@ final class EditRun implements Consumer<ConfigTransaction> {
             return byKey;
         }
         ChildField field = Objects.requireNonNull(
-                SchemaPlace.of(schemaOf.apply(head.get("/").getDescriptorForType()), container)
+                PathDeclaration.of(schemaOf.apply(head.get("/").getDescriptorForType()), container)
                         .field());
         for (Message child : children) {
-            String key = field.key().format(SchemaPlace.keyOf(field, child, byKey.size(), container.toString()));
+            String key = field.key().format(PathDeclaration.keyOf(field, child, byKey.size(), container.toString()));
             if (byKey.putIfAbsent(key, child) != null) {
                 throw RequestException.unfit(
                         container.with(key) + ": two children have this key; give each child its own");

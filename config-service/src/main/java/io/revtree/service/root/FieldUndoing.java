@@ -13,9 +13,9 @@ import io.revtree.SealedText;
 import io.revtree.ShiftedElementException;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
-import io.revtree.service.Place;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.RequestException;
-import io.revtree.service.value.FieldUpdate;
+import io.revtree.service.value.MaskedValues;
 import io.revtree.service.value.NodeValues;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -97,7 +97,7 @@ final class FieldUndoing implements UndoEdits {
             throw refusal(Undoing.MAY_BE_PRUNED);
         }
         requireSameNode(change.commit);
-        FieldUpdate update = takeBack(place, change.before);
+        MaskedValues update = takeBack(place, change.before);
         transaction.update(path, update.message(), update.mask());
         transaction.message((message == null ? "undo " + field + " of " + Undoing.named(change.commit) : message)
                 + "\n\nUndoes " + change.commit.id() + " in " + place.path() + " of " + head.canonicalPath(path));
@@ -195,7 +195,8 @@ final class FieldUndoing implements UndoEdits {
 
     private boolean isSingleChild() {
         ConfigPath place = head.canonicalPath(path);
-        return !Place.of(head.get("/").getDescriptorForType(), place.above()).isContainer();
+        return !TypedPath.of(head.get("/").getDescriptorForType(), place.above())
+                .isContainer();
     }
 
     /** Returns the node in a state, with the type that it has in the head. Secrets that were only sealed anew are as in the head. */
@@ -227,15 +228,15 @@ final class FieldUndoing implements UndoEdits {
     }
 
     /** Returns the update to an earlier value. A message or an entry that only the value has brought about goes with it. */
-    private static FieldUpdate takeBack(NestedValue present, @Nullable NestedValue earlier) {
+    private static MaskedValues takeBack(NestedValue present, @Nullable NestedValue earlier) {
         if (earlier == null || earlier.value() != null) {
-            return FieldUpdate.of(present, earlier == null ? null : earlier.value());
+            return MaskedValues.of(present, earlier == null ? null : earlier.value());
         }
         NestedValue above = Objects.requireNonNull(present.above());
         NestedValue earlierAbove = Objects.requireNonNull(earlier.above());
         return earlierAbove.value() == null && above.parts().size() == 1
                 ? takeBack(above, earlierAbove)
-                : FieldUpdate.of(present, null);
+                : MaskedValues.of(present, null);
     }
 
     private static boolean isEqual(@Nullable NestedValue one, NestedValue other) {

@@ -17,9 +17,9 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
-import io.revtree.service.value.Assignment;
 import io.revtree.service.value.Assignments;
-import io.revtree.service.value.FieldUpdate;
+import io.revtree.service.value.FieldAssignment;
+import io.revtree.service.value.MaskedValues;
 import io.revtree.service.value.NodeValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class Patching {
         if (patch instanceof Patch.Merge merge) {
             transaction.update(path, merged(merge.changes()));
         } else if (patch instanceof Patch.Fields fields) {
-            update(FieldUpdate.of(fields.values(), fields.names()));
+            update(MaskedValues.of(fields.values(), fields.names()));
             setUnknown(fields.values().getUnknownFields());
         } else if (patch instanceof Patch.Leaves leaves) {
             setLeaves(leaves);
@@ -99,7 +99,7 @@ final class Patching {
         Descriptor type = node.getDescriptorForType();
         Schema schema = schemaOf.apply(type);
         List<FieldPath> fields = assignments.stream()
-                .map(each -> Assignment.parse(each, type, codec).path())
+                .map(each -> FieldAssignment.parse(each, type, codec).path())
                 .toList();
         guard(fields, NodeValues.of(schema, node));
         update(Assignments.toSet(assignments, node, schema).update());
@@ -116,10 +116,10 @@ final class Patching {
         if (!nested.isEmpty()) {
             guard(nested, valuesOf(transaction.get(path)));
         }
-        update(FieldUpdate.of(patch.values(), Objects.requireNonNull(byPlainness.get(true))));
+        update(MaskedValues.of(patch.values(), Objects.requireNonNull(byPlainness.get(true))));
         for (FieldPath field : nested) {
             NestedValue place = NodeValues.toEdit(valuesOf(transaction.get(path)), field);
-            update(FieldUpdate.of(place, given(patch, field)));
+            update(MaskedValues.of(place, given(patch, field)));
         }
     }
 
@@ -146,7 +146,7 @@ final class Patching {
         return true;
     }
 
-    private void update(FieldUpdate fields) {
+    private void update(MaskedValues fields) {
         transaction.update(path, fields.message(), fields.mask());
     }
 
@@ -229,7 +229,7 @@ final class Patching {
     /** Sets a field, and returns whether that was a change. The tree knows which fields it does not store. */
     private boolean changes(Message values, String field) {
         RevisionId before = transaction.revision(path, 0);
-        update(FieldUpdate.of(values, List.of(field)));
+        update(MaskedValues.of(values, List.of(field)));
         return !transaction.revision(path, 0).equals(before);
     }
 }

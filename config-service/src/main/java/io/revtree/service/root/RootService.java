@@ -131,8 +131,8 @@ public final class RootService implements TreeService {
         return branchHead(branch);
     }
 
-    private BranchHead branchHead(@Nullable String branch) {
-        return new BranchHead(root, branch(branch).with(options), codec, filter, this::branchHead);
+    private RootHead branchHead(@Nullable String branch) {
+        return new RootHead(root, branch(branch).with(options), codec, filter, this::branchHead);
     }
 
     @Override
@@ -190,7 +190,7 @@ public final class RootService implements TreeService {
     @Override
     public @Nullable FirstChanges changes(Commit commit, int max) {
         ConfigDiff diff = diffOf(commit);
-        return diff == null ? null : BranchHead.first(diff, max);
+        return diff == null ? null : RootHead.first(diff, max);
     }
 
     @Override
@@ -230,7 +230,7 @@ public final class RootService implements TreeService {
 
     @Override
     public @Nullable Commit ref(RefKind kind, String name) {
-        Commit commit = new Refs(root, kind).find(name);
+        Commit commit = new RootRefs(root, kind).find(name);
         return commit == null ? null : filter.commit(commit);
     }
 
@@ -249,7 +249,7 @@ public final class RootService implements TreeService {
     @Override
     public Commit setRef(RefKind kind, String name, @Nullable String revision, RefCondition condition) {
         if (!permit.isByRules()) {
-            return new Refs(root, kind).set(name, orBranch(revision), condition);
+            return new RootRefs(root, kind).set(name, orBranch(revision), condition);
         }
         RefRights rights = new RefRights(root, permit);
         if (kind == RefKind.BRANCH) {
@@ -260,7 +260,7 @@ public final class RootService implements TreeService {
         }
         // A tag that another caller creates meanwhile must not be moved.
         RefCondition absent = kind == RefKind.TAG ? new RefCondition(true, condition.commits()) : condition;
-        return filter.commit(new Refs(root, kind).set(name, orBranch(revision), absent));
+        return filter.commit(new RootRefs(root, kind).set(name, orBranch(revision), absent));
     }
 
     @Override
@@ -271,12 +271,12 @@ public final class RootService implements TreeService {
             new RefRights(root, permit).checkBranch(name);
             ProposalBranches.check(root, permit, name);
         }
-        new Refs(root, kind).delete(name, condition);
+        new RootRefs(root, kind).delete(name, condition);
     }
 
     @Override
     public Feed feed(@Nullable String branch, String pattern) {
-        return new BranchFeed(root, branch(branch), pattern, codec, permit);
+        return new RootFeed(root, branch(branch), pattern, codec, permit);
     }
 
     @Override

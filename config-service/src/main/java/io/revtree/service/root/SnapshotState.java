@@ -24,16 +24,16 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
-import io.revtree.service.Place;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
-import io.revtree.service.value.SchemaPlace;
+import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,8 +81,8 @@ class SnapshotState implements TreeState {
     }
 
     @Override
-    public Place place(String path) {
-        return Place.of(snapshot.get("/").getDescriptorForType(), snapshot.canonicalPath(path));
+    public TypedPath place(String path) {
+        return TypedPath.of(snapshot.get("/").getDescriptorForType(), snapshot.canonicalPath(path));
     }
 
     @Override
@@ -110,7 +110,7 @@ class SnapshotState implements TreeState {
 
     @Override
     public List<ChildSummary> children(String node) {
-        Place place = place(node);
+        TypedPath place = place(node);
         if (place.isContainer()) {
             return List.of();
         }
@@ -204,7 +204,7 @@ class SnapshotState implements TreeState {
 
     @Override
     public Map<String, String> referredContainers(String path) {
-        Place place = place(path);
+        TypedPath place = place(path);
         if (!reading(path).schema().hasRules() || !place.isIn(schema().root())) {
             return Map.of();
         }
@@ -212,11 +212,11 @@ class SnapshotState implements TreeState {
             return readable(snapshot.referredContainers(path));
         }
         // Any key will do. The containers below a new child have no path yet.
-        ChildField field =
-                Objects.requireNonNull(SchemaPlace.of(schema(), place.path()).field());
+        ChildField field = Objects.requireNonNull(
+                PathDeclaration.of(schema(), place.path()).field());
         Message empty = DynamicMessage.getDefaultInstance(place.type());
         String child = place.path()
-                .with(field.key().format(SchemaPlace.keyOf(field, empty, 0, path)))
+                .with(field.key().format(PathDeclaration.keyOf(field, empty, 0, path)))
                 .toString();
         Map<String, String> containers = readable(snapshot.referredContainers(child));
         containers.values().removeIf(container -> container.startsWith(child + "/"));

@@ -47,7 +47,7 @@ public final class Assignments {
         this.node = node;
         for (String argument : arguments) {
             NestedValue whole = NodeValues.of(schema, this.node);
-            Assignment assignment = Assignment.parse(argument, node.getDescriptorForType(), whole.codec());
+            FieldAssignment assignment = FieldAssignment.parse(argument, node.getDescriptorForType(), whole.codec());
             NestedValue place;
             try {
                 place = NodeValues.checked(
@@ -79,8 +79,8 @@ public final class Assignments {
     }
 
     /** Returns the changed node, with the field of each assignment in the mask. */
-    public FieldUpdate update() {
-        return FieldUpdate.of(node, mask);
+    public MaskedValues update() {
+        return MaskedValues.of(node, mask);
     }
 
     /** Returns the fields that got the text "null", which their writer may have meant to clear. */
@@ -89,7 +89,7 @@ public final class Assignments {
     }
 
     /** Returns the place of an assignment. A member to remove is absent if free JSON has no object above it. */
-    private static NestedValue placeOf(Assignment assignment, NestedValue whole) {
+    private static NestedValue placeOf(FieldAssignment assignment, NestedValue whole) {
         List<FieldPath.Step> steps = assignment.path().steps();
         try {
             return NodeValues.editable(whole.toEdit(assignment.path()));
@@ -116,13 +116,13 @@ public final class Assignments {
         }
     }
 
-    private void assign(Assignment assignment, NestedValue place) {
+    private void assign(FieldAssignment assignment, NestedValue place) {
         String pointer = place.pointer() + "/";
         boolean isElement = place.position() >= 0;
         boolean isText = !isElement && !place.isEntry() && isText(place.field());
         boolean clears = assignment.isNull() && !isText && !(isElement && place.value() == null);
         refuseTwice(assignment, place, pointer);
-        mask.addAll(FieldUpdate.maskPaths(place));
+        mask.addAll(MaskedValues.maskPaths(place));
         if (clears && isElement) {
             removed.add(pointer);
             removals.add(place.pathByPositions());
@@ -146,7 +146,7 @@ public final class Assignments {
     }
 
     /** Refuses an assignment that would undo an earlier one, or be undone by it. Only an entry can be given again, in one spelling. */
-    private void refuseTwice(Assignment assignment, NestedValue place, String pointer) {
+    private void refuseTwice(FieldAssignment assignment, NestedValue place, String pointer) {
         String earlier = assigned.get(pointer);
         if (place.isEntry() && earlier != null && !earlier.equals(assignment.written())) {
             throw RequestException.malformed(
@@ -168,7 +168,7 @@ public final class Assignments {
     }
 
     /** Refuses a second member of a oneof, which would displace the first. */
-    private void refuseOtherMember(Assignment assignment, NestedValue place) {
+    private void refuseOtherMember(FieldAssignment assignment, NestedValue place) {
         NestedValue part = place;
         for (NestedValue above = part.above(); above != null; part = above, above = part.above()) {
             FieldDescriptor field = part.field();

@@ -62,9 +62,9 @@ public final class NodeValues {
      * @param value the value in protobuf's JSON mapping; null clears a field, and removes an entry or an element
      * @throws io.revtree.internal.proto.json.InvalidJsonException if the value does not fit the place
      */
-    public static FieldUpdate with(NestedValue node, FieldPath field, @Nullable JsonSource value) {
+    public static MaskedValues with(NestedValue node, FieldPath field, @Nullable JsonSource value) {
         NestedValue place = toEdit(node, field);
-        return FieldUpdate.of(place, value == null ? null : place.read(value));
+        return MaskedValues.of(place, value == null ? null : place.read(value));
     }
 
     /** Refuses a field that the schema does not have, which an update keeps as it is stored. */

@@ -34,7 +34,7 @@ final class SearchedPath {
 
     private static final FieldPath NEW_ELEMENT = FieldPath.NODE.with(new FieldPath.Append());
 
-    private final Assignment wanted;
+    private final FieldAssignment wanted;
     private final List<FieldPath.Step> steps;
     private final Schema schema;
 
@@ -52,7 +52,7 @@ final class SearchedPath {
      */
     private record Start(int step, boolean isMarked) {}
 
-    private SearchedPath(Assignment wanted, Schema schema, boolean comparesValue) {
+    private SearchedPath(FieldAssignment wanted, Schema schema, boolean comparesValue) {
         this.comparesValue = comparesValue;
         this.wanted = wanted;
         this.steps = wanted.path().steps();
@@ -65,7 +65,7 @@ final class SearchedPath {
      * @throws RequestException if the type has no such place, or the value does not fit there
      * @throws SecretException if the search compares a secret
      */
-    static NestedValue declared(Assignment wanted, NestedValue emptyNode, Schema schema) {
+    static NestedValue declared(FieldAssignment wanted, NestedValue emptyNode, Schema schema) {
         if (wanted.path().steps().contains(new FieldPath.Append())) {
             throw RequestException.unfit(wanted.written() + ": only an edit takes [+]; [*] stands for any element");
         }
@@ -119,7 +119,7 @@ final class SearchedPath {
         }
         NestedValue element = place.toEdit(NEW_ELEMENT);
         if (step instanceof FieldPath.Match match) {
-            Assignment key = new Assignment(match.field(), NodeValues.path(match.field()), "null");
+            FieldAssignment key = new FieldAssignment(match.field(), NodeValues.path(match.field()), "null");
             NestedValue unused =
                     new SearchedPath(key, schema, !match.value().isEmpty()).walk(element, new Start(0, isMarked));
         }

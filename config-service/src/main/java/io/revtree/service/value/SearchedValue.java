@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** The test of one {@code FIELD=VALUE} of a search, for the nodes of one type. Used by one thread. */
 final class SearchedValue implements Predicate<Message> {
 
-    private final Assignment wanted;
+    private final FieldAssignment wanted;
     private final Schema schema;
 
     /** The parts of the path between its steps {@code [*]}. */
@@ -30,7 +30,7 @@ final class SearchedValue implements Predicate<Message> {
     /** The comparisons by the field or the type at the end of the path, which can differ behind an Any. Each reads the value once. */
     private final Map<Object, Predicate<NestedValue>> comparisons = new HashMap<>();
 
-    private SearchedValue(Assignment wanted, Schema schema) {
+    private SearchedValue(FieldAssignment wanted, Schema schema) {
         this.wanted = wanted;
         this.schema = schema;
         List<FieldPath.Step> steps = wanted.path().steps();
@@ -48,7 +48,7 @@ final class SearchedValue implements Predicate<Message> {
      *
      * @throws RequestException if no such node can have the field, or the value there
      */
-    static Predicate<Message> of(Assignment wanted, Descriptor type, Schema schema) {
+    static Predicate<Message> of(FieldAssignment wanted, Descriptor type, Schema schema) {
         NestedValue empty = NodeValues.of(schema, DynamicMessage.getDefaultInstance(type));
         NestedValue place = SearchedPath.declared(wanted, empty, schema);
         FieldDescriptor field = place.field();

@@ -34,7 +34,7 @@ public final class SourceMap {
     private final ConfigPath path;
 
     /** Returns the node at the path, for its declaration and the positions of the whole text. */
-    private final BiFunction<SchemaPlace, ValuePositions, Part> reader;
+    private final BiFunction<PathDeclaration, ValuePositions, Part> reader;
 
     private @Nullable Part top;
 
@@ -96,7 +96,7 @@ public final class SourceMap {
         }
     }
 
-    private SourceMap(Source source, ConfigPath path, BiFunction<SchemaPlace, ValuePositions, Part> reader) {
+    private SourceMap(Source source, ConfigPath path, BiFunction<PathDeclaration, ValuePositions, Part> reader) {
         this.source = source;
         this.path = path;
         this.reader = reader;
@@ -126,7 +126,7 @@ public final class SourceMap {
             return null;
         }
         if (top == null) {
-            top = reader.apply(SchemaPlace.of(source.schema, path), source.text.positions());
+            top = reader.apply(PathDeclaration.of(source.schema, path), source.text.positions());
         }
         Part part = top;
         Iterator<String> below = node.segments().listIterator(path.segments().size());
@@ -186,7 +186,11 @@ public final class SourceMap {
                             segment,
                             unused -> message.getField(field) instanceof List<?> list
                                     ? new Container(
-                                            schema, new SchemaPlace(child.type(), child), list, member.elements(), 0)
+                                            schema,
+                                            new PathDeclaration(child.type(), child),
+                                            list,
+                                            member.elements(),
+                                            0)
                                     : new Node(schema, child.type(), (Message) message.getField(field), member));
         }
 
@@ -222,7 +226,7 @@ public final class SourceMap {
         private final Map<Integer, Part> children = new HashMap<>();
 
         /** Indexes children by key. Without keys, the first one has the position {@code first}. */
-        Container(Schema schema, SchemaPlace place, List<?> messages, List<ValuePositions> written, long first) {
+        Container(Schema schema, PathDeclaration place, List<?> messages, List<ValuePositions> written, long first) {
             this.schema = schema;
             this.type = place.type();
             this.messages = messages;
@@ -231,7 +235,8 @@ public final class SourceMap {
             this.isList = field.key().isPosition();
             for (int i = 0; i < written.size(); i++) {
                 Message child = (Message) messages.get(i);
-                positions.put(field.key().format(SchemaPlace.keyOf(field, child, (int) first + i, field.name())), i);
+                positions.put(
+                        field.key().format(PathDeclaration.keyOf(field, child, (int) first + i, field.name())), i);
             }
         }
 

@@ -53,7 +53,7 @@ public final class ValueFilter implements Predicate<Message> {
         Set<FieldPath> single = new HashSet<>();
         return assignments.stream()
                 .map(argument -> {
-                    Assignment wanted = Assignment.parse(argument, type, json);
+                    FieldAssignment wanted = FieldAssignment.parse(argument, type, json);
                     if (!wanted.path().steps().contains(new FieldPath.Each()) && !single.add(wanted.path())) {
                         throw RequestException.malformed(wanted.written() + " is given twice");
                     }

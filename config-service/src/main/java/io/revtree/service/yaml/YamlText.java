@@ -29,7 +29,7 @@ public final class YamlText implements JsonSource {
 
     @Override
     public String positionOf(String place) {
-        return YamlPlace.find(place, events());
+        return YamlLocator.find(place, events());
     }
 
     @Override

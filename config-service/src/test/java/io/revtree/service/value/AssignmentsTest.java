@@ -21,7 +21,7 @@ class AssignmentsTest {
 
     @Test
     void dotsSetFieldsOfSubMessages() {
-        FieldUpdate fields = Assignments.toSet(
+        MaskedValues fields = Assignments.toSet(
                         List.of("config.log_level=DEBUG", "config.retries=0", "vendor=Söhne & Co = 1"),
                         Adapter.getDefaultInstance(),
                         schema)
@@ -33,7 +33,7 @@ class AssignmentsTest {
 
     @Test
     void listsMapsAndMessagesAreJsonAndNullClearsAField() {
-        FieldUpdate fields =
+        MaskedValues fields =
                 assign("labels={\"site\": \"Faro\"}", "vlan=null", "installed=2026-01-02T03:04:05Z", "vendor=null");
         assertThat(json.line(fields.message()))
                 .contains(
@@ -64,7 +64,7 @@ class AssignmentsTest {
                         e -> assertThat(e.reason()).isEqualTo(RequestException.Reason.MALFORMED));
     }
 
-    private FieldUpdate assign(String... assignments) {
+    private MaskedValues assign(String... assignments) {
         return Assignments.toSet(List.of(assignments), Device.getDefaultInstance(), schema)
                 .update();
     }

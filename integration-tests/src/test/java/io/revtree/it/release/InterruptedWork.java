@@ -6,14 +6,14 @@ import com.google.protobuf.StringValue;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.MergeChoice;
-import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.refs.WriterQueueRef;
+import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.it.release.program.Site;
 import io.revtree.it.release.program.Vlan;
-import io.revtree.internal.commit.refs.WriterQueueRef;
-import io.revtree.internal.commit.repository.Settings;
-import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
@@ -38,7 +38,7 @@ final class InterruptedWork {
         assertThat(store.compareAndSetRef(WriterQueueRef.name("main"), null, queue.value()))
                 .isTrue();
         new SideBranch(
-                        new TreeOpener(store, Settings.standard()).load(null),
+                        new TreeOpener(store, TreeSettings.standard()).load(null),
                         "~unknown",
                         StringValue.getDefaultInstance())
                 .commit(tree -> tree.update(ConfigPath.ROOT, StringValue.of("of a later release"), false));

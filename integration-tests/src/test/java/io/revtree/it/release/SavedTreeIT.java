@@ -10,10 +10,10 @@ import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.Verification;
 import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.it.release.program.Rack;
 import io.revtree.it.release.program.Site;
-import io.revtree.internal.commit.repository.Settings;
-import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.ForwardingStore;
@@ -103,7 +103,7 @@ class SavedTreeIT {
         try (KvStore store = engine.open(release)) {
             assertThat(ConfigRoot.upgrade(store)).isTrue();
             SideBranch side = new SideBranch(
-                    new TreeOpener(store, Settings.standard()).load(null), "~records", Rack.getDefaultInstance());
+                    new TreeOpener(store, TreeSettings.standard()).load(null), "~records", Rack.getDefaultInstance());
             side.commit(tree -> tree.update(
                     ConfigPath.ROOT, Rack.newBuilder().setId("record").build(), false));
 

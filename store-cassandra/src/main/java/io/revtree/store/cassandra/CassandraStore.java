@@ -62,26 +62,32 @@ final class CassandraStore implements KvStore {
     private static final Duration READ_LOCK_WAIT = Duration.ofSeconds(2);
 
     private final Runnable closeSession;
-    private final Settings settings;
-    private final Faults faults;
-    private final Requests requests;
+    private final CassandraSettings settings;
+    private final CassandraFaults faults;
+    private final CassandraRequests requests;
     private final Statements statements;
     private final WriteClock clock;
     private final RefHints hints = new RefHints();
-    private final RefWatch watch;
+    private final CassandraRefWatch watch;
     private final RefLock refLock;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** @param closeSession called by {@link #close}, but not if this constructor fails */
-    CassandraStore(CqlSession session, Runnable closeSession, Settings settings, Faults faults, InstantSource clock) {
+    CassandraStore(
+            CqlSession session,
+            Runnable closeSession,
+            CassandraSettings settings,
+            CassandraFaults faults,
+            InstantSource clock) {
         this.closeSession = closeSession;
         this.settings = settings;
         this.faults = faults;
-        requests = new Requests(session, Connection.timeout(session, settings), settings.concurrency());
+        requests =
+                new CassandraRequests(session, CassandraConnection.timeout(session, settings), settings.concurrency());
         var skew = new Tables(session, requests, settings, faults).prepare();
         this.clock = new WriteClock(session, requests, clock, skew, faults);
         statements = new Statements(session, settings);
-        watch = new RefWatch(settings.where(), settings.pollInterval(), hints, this::listRefTimes);
+        watch = new CassandraRefWatch(settings.where(), settings.pollInterval(), hints, this::listRefTimes);
         refLock = RefLock.of(
                 session.getMetadata().getClusterName().orElse("") + "/" + settings.keyspace() + "/" + settings.tree());
     }
@@ -157,7 +163,7 @@ final class CassandraStore implements KvStore {
     public Stream<BlobId> scanBlobs() {
         checkOpen();
         return StreamSupport.stream(
-                new BlobScan(
+                new CassandraBlobScan(
                         settings.tree(),
                         range -> statements
                                 .scanBlobs
@@ -259,7 +265,7 @@ final class CassandraStore implements KvStore {
     }
 
     private AsyncResultSet readRefs(BoundStatement statement) {
-        boolean locked = Requests.acquire(refLock.semaphore(), READ_LOCK_WAIT);
+        boolean locked = CassandraRequests.acquire(refLock.semaphore(), READ_LOCK_WAIT);
         try {
             return requests.execute(statement);
         } finally {
@@ -270,8 +276,9 @@ final class CassandraStore implements KvStore {
     }
 
     private AsyncResultSet moveRef(BoundStatement statement) {
-        if (!Requests.acquire(refLock.semaphore(), requests.waitMax())) {
-            throw new Faults.Unsent("reads and moves of refs by other threads took longer than " + requests.waitMax());
+        if (!CassandraRequests.acquire(refLock.semaphore(), requests.waitMax())) {
+            throw new CassandraFaults.Unsent(
+                    "reads and moves of refs by other threads took longer than " + requests.waitMax());
         }
         try {
             return requests.execute(statement);

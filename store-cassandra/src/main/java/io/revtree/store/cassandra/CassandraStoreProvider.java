@@ -24,12 +24,12 @@ public final class CassandraStoreProvider implements KvStoreProvider {
 
     @Override
     public Set<String> schemes() {
-        return Set.of(Settings.SCHEME);
+        return Set.of(CassandraSettings.SCHEME);
     }
 
     @Override
     public List<StoreOption> options() {
-        return Settings.OPTIONS;
+        return CassandraSettings.OPTIONS;
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class CassandraStoreProvider implements KvStoreProvider {
      * @throws StoreException if the store cannot be used, as {@link KvStoreProvider#open} describes
      */
     public static KvStore open(StoreUrl url, CqlSession session) {
-        return open(session, Settings.ofSession(url), InstantSource.system(), () -> {});
+        return open(session, CassandraSettings.ofSession(url), InstantSource.system(), () -> {});
     }
 
     /**
@@ -60,16 +60,16 @@ public final class CassandraStoreProvider implements KvStoreProvider {
      * @param clock timestamps the writes of blobs
      */
     static KvStore open(StoreUrl url, InstantSource clock) {
-        Settings settings = Settings.of(url);
+        CassandraSettings settings = CassandraSettings.of(url);
         CqlSession session;
         try {
-            session = Connection.open(settings);
+            session = CassandraConnection.open(settings);
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new Faults(settings).opening(e);
+            throw new CassandraFaults(settings).opening(e);
         }
-        return open(session, settings, clock, () -> Connection.close(session));
+        return open(session, settings, clock, () -> CassandraConnection.close(session));
     }
 
     /**
@@ -78,10 +78,11 @@ public final class CassandraStoreProvider implements KvStoreProvider {
      *
      * @param closeSession called when the store is closed, or cannot be opened
      */
-    private static KvStore open(CqlSession session, Settings settings, InstantSource clock, Runnable closeSession) {
-        Faults faults = new Faults(settings);
+    private static KvStore open(
+            CqlSession session, CassandraSettings settings, InstantSource clock, Runnable closeSession) {
+        CassandraFaults faults = new CassandraFaults(settings);
         try {
-            return ReadRetries.read(Connection.timeout(session, settings), remaining -> {
+            return ReadRetries.read(CassandraConnection.timeout(session, settings), remaining -> {
                 try {
                     return new CassandraStore(session, closeSession, settings, faults, clock);
                 } catch (StoreException e) {

@@ -67,7 +67,7 @@ record ClockComparison(int servers, List<Reading> readings, Duration skew) {
                 .toList()
                 .get(odd.size() / 2);
         return "the clock of this machine is " + middle.describe() + " those of most servers, such as " + middle.server
-                + ", and blobs are dated by it; at most clockSkew=" + Settings.format(skew)
+                + ", and blobs are dated by it; at most clockSkew=" + CassandraSettings.format(skew)
                 + " is allowed: set all clocks by NTP";
     }
 

@@ -29,9 +29,9 @@ final class Statements {
     final PreparedStatement deleteRef;
 
     private final CqlSession session;
-    private final Settings settings;
+    private final CassandraSettings settings;
 
-    Statements(CqlSession session, Settings settings) {
+    Statements(CqlSession session, CassandraSettings settings) {
         this.session = session;
         this.settings = settings;
         String blobs = Tables.name(settings, Tables.BLOBS);
@@ -72,7 +72,7 @@ final class Statements {
     }
 
     private PreparedStatement conditional(String cql) {
-        return prepare(Connection.conditional(session, SimpleStatement.newInstance(cql))
+        return prepare(CassandraConnection.conditional(session, SimpleStatement.newInstance(cql))
                 .setConsistencyLevel(settings.scope().quorum())
                 .setSerialConsistencyLevel(settings.scope().serial()));
     }

@@ -38,11 +38,11 @@ final class Tables {
             REFS, "tree text, name text, value blob, PRIMARY KEY (tree, name)");
 
     private final CqlSession session;
-    private final Requests requests;
-    private final Settings settings;
-    private final Faults faults;
+    private final CassandraRequests requests;
+    private final CassandraSettings settings;
+    private final CassandraFaults faults;
 
-    Tables(CqlSession session, Requests requests, Settings settings, Faults faults) {
+    Tables(CqlSession session, CassandraRequests requests, CassandraSettings settings, CassandraFaults faults) {
         this.session = session;
         this.requests = requests;
         this.settings = settings;
@@ -50,7 +50,7 @@ final class Tables {
     }
 
     /** Returns the table's name in CQL, qualified with the keyspace. */
-    static String name(Settings settings, String table) {
+    static String name(CassandraSettings settings, String table) {
         return CqlIdentifier.fromInternal(settings.keyspace()).asCql(true) + "." + table;
     }
 
@@ -180,14 +180,14 @@ final class Tables {
         String scope = settings.scope().storedName(datacenter);
         Duration skew = settings.clockSkew();
         if (stored == null) {
-            Duration storedSkew = skew == null ? Settings.CLOCK_SKEW : skew;
+            Duration storedSkew = skew == null ? CassandraSettings.CLOCK_SKEW : skew;
             SimpleStatement insert = SimpleStatement.newInstance(
                     "INSERT INTO " + trees + " (tree, format, serial, clock_skew_ms) VALUES (?, ?, ?, ?) IF NOT EXISTS",
                     settings.tree(),
                     FORMAT,
                     scope,
                     storedSkew.toMillis());
-            Row existing = row(Connection.conditional(session, insert)
+            Row existing = row(CassandraConnection.conditional(session, insert)
                     .setTimeout(settings.requestTimeout())
                     .setConsistencyLevel(SerialScope.GLOBAL.quorum())
                     .setSerialConsistencyLevel(SerialScope.GLOBAL.serial()));
@@ -213,7 +213,7 @@ final class Tables {
         }
         Duration storedSkew = Duration.ofMillis(stored.getLong("clock_skew_ms"));
         if (skew != null && !skew.equals(storedSkew)) {
-            throw faults.refused(tree + " was created with clockSkew=" + Settings.format(storedSkew)
+            throw faults.refused(tree + " was created with clockSkew=" + CassandraSettings.format(storedSkew)
                     + ", which must be the same for all who open it; omit the option");
         }
         return storedSkew;

@@ -51,10 +51,10 @@ final class WriteClock {
     private static final Logger LOG = LoggerFactory.getLogger(WriteClock.class);
 
     private final CqlSession session;
-    private final Requests requests;
+    private final CassandraRequests requests;
     private final InstantSource clock;
     private final Duration skew;
-    private final Faults faults;
+    private final CassandraFaults faults;
 
     private volatile Anchor anchor = new Anchor(0, 0); // written under this
     private volatile long checkedNanos; // written under this
@@ -67,7 +67,12 @@ final class WriteClock {
      * @throws StoreUnavailableException if this machine's clock differs too much from those of most servers, or too few
      *     servers return their time
      */
-    WriteClock(CqlSession session, Requests requests, InstantSource clock, Duration skew, Faults faults) {
+    WriteClock(
+            CqlSession session,
+            CassandraRequests requests,
+            InstantSource clock,
+            Duration skew,
+            CassandraFaults faults) {
         this.session = session;
         this.requests = requests;
         this.clock = clock;

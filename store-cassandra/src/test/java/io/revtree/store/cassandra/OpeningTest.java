@@ -52,7 +52,7 @@ class OpeningTest {
     @Test
     @DisplayName("has defaults for all but hosts and keyspace")
     void hasDefaults() {
-        Settings settings = Settings.of(StoreUrl.parse("cassandra://h1,h2:9043/inventory"));
+        CassandraSettings settings = CassandraSettings.of(StoreUrl.parse("cassandra://h1,h2:9043/inventory"));
         assertThat(settings.hosts().toString()).isEqualTo("[h1:9042, h2:9043]");
         assertThat(settings.keyspace()).isEqualTo("inventory");
         assertThat(settings.tree()).isEqualTo("default");
@@ -66,7 +66,8 @@ class OpeningTest {
     @Test
     @DisplayName("leaves timeouts to a configuration file, unless it has the options for them")
     void leavesTimeoutsToAConfigurationFile() {
-        Settings settings = Settings.of(StoreUrl.parse("cassandra://h1/ks?config=driver.conf&connectTimeout=300ms"));
+        CassandraSettings settings =
+                CassandraSettings.of(StoreUrl.parse("cassandra://h1/ks?config=driver.conf&connectTimeout=300ms"));
         assertThat(settings.requestTimeout()).isNull();
         assertThat(settings.connectTimeout()).isEqualTo(Duration.ofMillis(300));
     }
@@ -74,7 +75,7 @@ class OpeningTest {
     @Test
     @DisplayName("hides its secrets in the text form of its settings")
     void hidesSecrets() {
-        Settings settings = Settings.of(StoreUrl.parse(
+        CassandraSettings settings = CassandraSettings.of(StoreUrl.parse(
                 "cassandra://me:pass-word@h1/ks?tls=false&keystore=key.p12&keystorePassword=open-sesame"));
         assertThat(settings.toString())
                 .contains("h1/ks")

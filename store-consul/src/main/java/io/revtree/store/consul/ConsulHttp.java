@@ -29,7 +29,7 @@ import retrofit2.converter.jackson.JacksonConverterFactory;
 
 /**
  * The HTTP client of a store. Requests run in the calling thread. {@link Servers} chooses the server and sends no write twice, and
- * {@link Faults} makes the exceptions. Reads are repeated until the time of a request is over. Thread-safe.
+ * {@link ConsulFaults} makes the exceptions. Reads are repeated until the time of a request is over. Thread-safe.
  */
 final class ConsulHttp implements AutoCloseable {
 
@@ -160,7 +160,7 @@ final class ConsulHttp implements AutoCloseable {
             return values(body(response, true));
         }
         String text = text(response);
-        if (response.code() == Faults.CONFLICT && !Faults.isDenied(text)) {
+        if (response.code() == ConsulFaults.CONFLICT && !ConsulFaults.isDenied(text)) {
             return null;
         }
         throw refused(response, text, true);
@@ -204,7 +204,7 @@ final class ConsulHttp implements AutoCloseable {
             accepted |= response.isSuccessful();
             return response;
         } catch (FailedRequest e) {
-            throw closed && !(write && e.sent()) ? closed() : Faults.none(e, write, reached);
+            throw closed && !(write && e.sent()) ? closed() : ConsulFaults.none(e, write, reached);
         } catch (IOException e) {
             // The connection broke in the middle of the response.
             String what = url + " gave an answer that broke off or makes no sense: " + e.getMessage();
@@ -218,7 +218,7 @@ final class ConsulHttp implements AutoCloseable {
         if (response.isSuccessful()) {
             return body(response, false);
         }
-        if (response.code() == Faults.NOT_FOUND && response.headers().get("X-Consul-Index") != null) {
+        if (response.code() == ConsulFaults.NOT_FOUND && response.headers().get("X-Consul-Index") != null) {
             return List.of();
         }
         throw refused(response, false);
@@ -245,9 +245,9 @@ final class ConsulHttp implements AutoCloseable {
     private StoreException refused(Response<?> response, String text, boolean write) {
         var asked = response.raw().request().url();
         HostPort server = new HostPort(asked.host(), asked.port());
-        return accepted && Faults.isUnknownToken(text)
-                ? Faults.replacedToken(server, text)
-                : Faults.refused(server, response.code(), text, write, url.prefix());
+        return accepted && ConsulFaults.isUnknownToken(text)
+                ? ConsulFaults.replacedToken(server, text)
+                : ConsulFaults.refused(server, response.code(), text, write, url.prefix());
     }
 
     private static String text(Response<?> response) {
@@ -255,9 +255,9 @@ final class ConsulHttp implements AutoCloseable {
             if (body == null) {
                 return "";
             }
-            body.source().request(Faults.TEXT_BYTES_MAX);
+            body.source().request(ConsulFaults.TEXT_BYTES_MAX);
             var buffer = body.source().getBuffer();
-            return buffer.readUtf8(Math.min(buffer.size(), Faults.TEXT_BYTES_MAX));
+            return buffer.readUtf8(Math.min(buffer.size(), ConsulFaults.TEXT_BYTES_MAX));
         } catch (IOException e) {
             return "";
         }

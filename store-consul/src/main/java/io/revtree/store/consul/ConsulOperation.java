@@ -58,7 +58,7 @@ final class ConsulOperation {
     }
 
     /** Writes the JSON. Consul takes namespace and partition from each operation, not from the query. */
-    void writeTo(Buffer json, ConsulUrl.Place place) {
+    void writeTo(Buffer json, ConsulUrl.Location place) {
         json.writeString(head, StandardCharsets.US_ASCII);
         writeField(json, "Namespace", place.namespace());
         writeField(json, "Partition", place.partition());

@@ -54,13 +54,13 @@ final class ConsulStore implements KvStore {
     private final ParallelCalls calls = new ParallelCalls();
     private final RefCache cache = new RefCache();
     private final RefHints hints = new RefHints();
-    private final RefWatch watch;
+    private final ConsulRefWatch watch;
     private final AtomicLong nonces = new AtomicLong(new SecureRandom().nextLong());
 
     private ConsulStore(ConsulUrl url, @Nullable OkHttpClient shared) {
         http = new ConsulHttp(url, shared);
         layout = new KeyLayout(http, url.prefix());
-        watch = new RefWatch(http, layout, hints);
+        watch = new ConsulRefWatch(http, layout, hints);
     }
 
     /**
@@ -96,7 +96,7 @@ final class ConsulStore implements KvStore {
     @Override
     public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
         http.checkOpen();
-        Keys keys = layout.forReading();
+        ConsulKeys keys = layout.forReading();
         Map<BlobId, byte[]> found = new ConcurrentHashMap<>();
         readInto(found, keys, List.copyOf(new LinkedHashSet<>(ids)), false);
         List<BlobId> absent =
@@ -114,7 +114,7 @@ final class ConsulStore implements KvStore {
         return found;
     }
 
-    private void readInto(Map<BlobId, byte[]> found, Keys keys, List<BlobId> ids, boolean consistently) {
+    private void readInto(Map<BlobId, byte[]> found, ConsulKeys keys, List<BlobId> ids, boolean consistently) {
         calls.each(split(ids, READ_BATCH), some -> {
             for (Value value : values(keys, some, consistently)) {
                 BlobId id = keys.blobId(value.getKey());
@@ -125,7 +125,7 @@ final class ConsulStore implements KvStore {
         });
     }
 
-    private List<Value> values(Keys keys, List<BlobId> ids, boolean consistently) {
+    private List<Value> values(ConsulKeys keys, List<BlobId> ids, boolean consistently) {
         return http.read(
                 ids.stream().map(id -> ConsulOperation.getTree(keys.blob(id))).toList(), consistently);
     }
@@ -139,7 +139,7 @@ final class ConsulStore implements KvStore {
         }
     }
 
-    private List<ConsulOperation> puts(Keys keys, Map<BlobId, byte[]> blobs) {
+    private List<ConsulOperation> puts(ConsulKeys keys, Map<BlobId, byte[]> blobs) {
         List<ConsulOperation> puts = new ArrayList<>(blobs.size());
         blobs.forEach((id, value) -> puts.add(ConsulOperation.set(keys.blob(id), nonce(), value)));
         return puts;
@@ -155,7 +155,7 @@ final class ConsulStore implements KvStore {
 
     @Override
     public StoreMoment moment() {
-        Keys keys = layout.forWriting();
+        ConsulKeys keys = layout.forWriting();
         try {
             List<Value> written = http.put(List.of(ConsulOperation.set(keys.moment(), nonce(), NOTHING)));
             return new StoreMoment(written.get(0).getModifyIndex());
@@ -167,7 +167,7 @@ final class ConsulStore implements KvStore {
     @Override
     public void deleteBlobs(Collection<BlobId> ids, StoreMoment before) {
         http.checkOpen();
-        Keys keys = layout.forReading();
+        ConsulKeys keys = layout.forReading();
         calls.each(split(List.copyOf(new LinkedHashSet<>(ids)), READ_BATCH), some -> {
             List<ConsulOperation> deletes = values(keys, some, true).stream()
                     .filter(value -> value.getModifyIndex() < before.value() && keys.blobId(value.getKey()) != null)
@@ -182,7 +182,7 @@ final class ConsulStore implements KvStore {
 
     @Override
     public Stream<BlobId> scanBlobs() {
-        Keys keys = layout.forReading();
+        ConsulKeys keys = layout.forReading();
         List<String> folders = http.keys(keys.blobs(), true);
         if (folders.isEmpty()) {
             http.read(keys.blobs()); // fails if the token may not read; the list would only be empty
@@ -198,7 +198,7 @@ final class ConsulStore implements KvStore {
 
     @Override
     public List<BlobId> listBlobs(String prefix, int limit) {
-        Keys keys = layout.forReading();
+        ConsulKeys keys = layout.forReading();
         return http.keys(keys.folder(prefix), false).stream()
                 .map(keys::blobId)
                 .filter(id -> id != null && id.toString().startsWith(prefix))
@@ -215,7 +215,7 @@ final class ConsulStore implements KvStore {
         return current == null ? null : current.value();
     }
 
-    private RefCache.@Nullable CachedRef read(Keys keys, String name) {
+    private RefCache.@Nullable CachedRef read(ConsulKeys keys, String name) {
         Value value = http.read(keys.ref(name));
         if (value == null) {
             cache.remove(name);
@@ -228,7 +228,7 @@ final class ConsulStore implements KvStore {
     public Map<String, byte[]> listRefs(String prefix) {
         Refs.checkPrefix(prefix);
         http.checkOpen();
-        Keys keys = layout.forReading();
+        ConsulKeys keys = layout.forReading();
         Map<String, byte[]> found = new HashMap<>();
         for (Value value : http.readAll(keys.ref(prefix))) {
             String name = keys.refName(value.getKey());
@@ -254,7 +254,7 @@ final class ConsulStore implements KvStore {
         Refs.checkName(ref);
         Refs.checkValue(expected);
         Refs.checkValue(next);
-        Keys keys = layout.forWriting();
+        ConsulKeys keys = layout.forWriting();
         Long index = indexOf(keys, ref, expected);
         if (index == null) {
             return false;
@@ -278,7 +278,7 @@ final class ConsulStore implements KvStore {
     }
 
     /** Returns the index of the last write of a ref with this value, 0 for an absent one; null if the ref has another value. */
-    private @Nullable Long indexOf(Keys keys, String ref, byte @Nullable [] expected) {
+    private @Nullable Long indexOf(ConsulKeys keys, String ref, byte @Nullable [] expected) {
         if (expected == null) {
             return 0L;
         }

@@ -23,7 +23,7 @@ record ConsulUrl(
         List<HostPort> hosts,
         String prefix,
         AclToken token,
-        Place place,
+        Location place,
         Duration connectTimeout,
         Duration requestTimeout,
         @Nullable TlsSettings tls,
@@ -54,7 +54,7 @@ record ConsulUrl(
     private static final Duration MOST = Duration.ofMinutes(10);
 
     /** The part of Consul's data that requests are for; null stands for the default of the server or of the token. */
-    record Place(
+    record Location(
             @Nullable String datacenter,
             @Nullable String namespace,
             @Nullable String partition) {}
@@ -67,7 +67,7 @@ record ConsulUrl(
         }
         String path = url.path();
         String prefix = path.replaceAll("^/+|/+$", "");
-        if (prefix.isEmpty() || Keys.ofRelease01(prefix).root().length() > PREFIX_KEY_MAX) {
+        if (prefix.isEmpty() || ConsulKeys.ofRelease01(prefix).root().length() > PREFIX_KEY_MAX) {
             throw new InvalidStoreUrlException(url + " must name the tree by a prefix of 1 to " + PREFIX_KEY_MAX
                     + " letters, as in " + url.scheme() + "://localhost:" + DEFAULT_PORT + "/inventory");
         }
@@ -75,7 +75,7 @@ record ConsulUrl(
                 hosts(url, secure ? DEFAULT_TLS_PORT : DEFAULT_PORT),
                 prefix,
                 new AclToken(url),
-                new Place(url.option("dc"), name(url, "ns"), name(url, "partition")),
+                new Location(url.option("dc"), name(url, "ns"), name(url, "partition")),
                 url.duration("connectTimeout", Duration.ofSeconds(5), LEAST, MOST),
                 url.duration("requestTimeout", Duration.ofSeconds(15), LEAST, MOST),
                 tls(url, secure),

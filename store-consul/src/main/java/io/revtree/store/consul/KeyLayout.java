@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.kiwiproject.consul.model.kv.Value;
 
 /**
- * The choice between the two layouts of a tree's keys. A tree that release 0.1 created keeps {@link Keys#ofRelease01 its
- * keys}; every other tree has {@link Keys#of those} that all versions of Consul accept. Thread-safe.
+ * The choice between the two layouts of a tree's keys. A tree that release 0.1 created keeps {@link ConsulKeys#ofRelease01 its
+ * keys}; every other tree has {@link ConsulKeys#of those} that all versions of Consul accept. Thread-safe.
  *
  * <p>The key {@code PREFIX/~refs/meta} decides. Release 0.1 reads it before anything else, and creates a tree by creating this
  * key. The first write to an empty place creates it too, with a guard as its value, which release 0.1 refuses with "use a
@@ -36,27 +36,27 @@ final class KeyLayout {
             Objects.requireNonNull(LayoutMark.add("\n\7revtree".getBytes(StandardCharsets.US_ASCII)));
 
     private final ConsulHttp http;
-    private final Keys keys;
-    private final Keys release01;
+    private final ConsulKeys keys;
+    private final ConsulKeys release01;
 
     /** The keys of the tree; null until a tree is found. A layout never changes. */
-    private volatile @Nullable Keys found;
+    private volatile @Nullable ConsulKeys found;
 
     KeyLayout(ConsulHttp http, String prefix) {
         this.http = http;
-        keys = Keys.of(prefix);
-        release01 = Keys.ofRelease01(prefix);
+        keys = ConsulKeys.of(prefix);
+        release01 = ConsulKeys.ofRelease01(prefix);
     }
 
     /** Returns the keys to read with. Each call looks for a tree until there is one. */
-    Keys forReading() {
-        Keys current = find();
+    ConsulKeys forReading() {
+        ConsulKeys current = find();
         return current != null ? current : keys;
     }
 
     /** Returns the keys to write with. The guard is in place when this returns, unless the tree is of release 0.1. */
-    Keys forWriting() {
-        Keys current = find();
+    ConsulKeys forWriting() {
+        ConsulKeys current = find();
         if (current == null) {
             createGuard();
             current = find();
@@ -67,8 +67,8 @@ final class KeyLayout {
         return current;
     }
 
-    private @Nullable Keys find() {
-        Keys current = found;
+    private @Nullable ConsulKeys find() {
+        ConsulKeys current = found;
         if (current == null) {
             ConsulOperation old = ConsulOperation.getTree(release01.refs());
             ConsulOperation own = ConsulOperation.getTree(keys.ref(LayoutMark.REF));
@@ -80,7 +80,7 @@ final class KeyLayout {
     }
 
     /** Returns the keys of the tree with these refs; null if there is no tree, or if its guard is missing. */
-    private @Nullable Keys layoutOf(Map<String, Value> refs) {
+    private @Nullable ConsulKeys layoutOf(Map<String, Value> refs) {
         Value meta = refs.get(release01.ref(LayoutMark.REF));
         if (meta != null && LayoutMark.isOn(meta.getValueAsBytes().orElse(null))) {
             return keys;

@@ -77,7 +77,7 @@ final class Servers implements Interceptor {
     private Response proceed(Chain chain, HostPort server, Request request, Sent sent) throws IOException {
         String token = url.token().current();
         Response response = chain.proceed(to(server, request, token, sent));
-        if (response.code() == Faults.FORBIDDEN
+        if (response.code() == ConsulFaults.FORBIDDEN
                 && !Objects.equals(token, url.token().current())) {
             response.close();
             return chain.proceed(to(server, request, url.token().current(), sent));
@@ -89,7 +89,7 @@ final class Servers implements Interceptor {
     private static Response withText(Response response) throws IOException {
         try (response) {
             return response.newBuilder()
-                    .body(response.peekBody(Faults.TEXT_BYTES_MAX))
+                    .body(response.peekBody(ConsulFaults.TEXT_BYTES_MAX))
                     .build();
         }
     }
@@ -109,12 +109,12 @@ final class Servers implements Interceptor {
 
     private static boolean mayGoElsewhere(Response response, boolean once) throws IOException {
         int code = response.code();
-        if (code < 500 && code != Faults.TOO_MANY_REQUESTS) {
+        if (code < 500 && code != ConsulFaults.TOO_MANY_REQUESTS) {
             return false;
         }
         return !once
-                || Faults.isNotApplied(
-                        code, response.peekBody(Faults.TEXT_BYTES_MAX).string());
+                || ConsulFaults.isNotApplied(
+                        code, response.peekBody(ConsulFaults.TEXT_BYTES_MAX).string());
     }
 
     private Request to(HostPort server, Request request, @Nullable String token, Sent sent) {
@@ -124,7 +124,7 @@ final class Servers implements Interceptor {
                 .port(server.port())
                 // Some proxies refuse an encoded slash. Keys have no segments that a server would treat specially.
                 .encodedPath(request.url().encodedPath().replace("%2F", "/"));
-        ConsulUrl.Place place = url.place();
+        ConsulUrl.Location place = url.place();
         addQuery(to, "dc", place.datacenter());
         addQuery(to, "ns", place.namespace());
         addQuery(to, "partition", place.partition());

@@ -28,7 +28,7 @@ final class Transaction extends RequestBody {
     private final boolean writes;
     private final Buffer json = new Buffer();
 
-    private Transaction(boolean writes, List<ConsulOperation> operations, ConsulUrl.Place place) {
+    private Transaction(boolean writes, List<ConsulOperation> operations, ConsulUrl.Location place) {
         this.writes = writes;
         json.writeByte('[');
         for (ConsulOperation operation : operations) {
@@ -40,11 +40,11 @@ final class Transaction extends RequestBody {
         json.writeByte(']');
     }
 
-    static Transaction reading(List<ConsulOperation> operations, ConsulUrl.Place place) {
+    static Transaction reading(List<ConsulOperation> operations, ConsulUrl.Location place) {
         return new Transaction(false, operations, place);
     }
 
-    static Transaction writing(List<ConsulOperation> operations, ConsulUrl.Place place) {
+    static Transaction writing(List<ConsulOperation> operations, ConsulUrl.Location place) {
         return new Transaction(true, operations, place);
     }
 

@@ -101,7 +101,7 @@ class TransactionTest {
     @DisplayName("names namespace and partition in each operation, and is still within the limit")
     void namesThePlaceOfEachOperation() throws IOException {
         String name = "x".repeat(64);
-        ConsulUrl.Place place = new ConsulUrl.Place("east", name, name);
+        ConsulUrl.Location place = new ConsulUrl.Location("east", name, name);
         List<ConsulOperation> operations = new ArrayList<>();
         for (int i = 0; i < 2 * Transaction.OPERATIONS_MAX; i++) {
             operations.add(ConsulOperation.set("b", i, new byte[6_000]));
@@ -121,7 +121,7 @@ class TransactionTest {
 
     private static Buffer json(List<ConsulOperation> operations) throws IOException {
         Buffer json = new Buffer();
-        Transaction transaction = Transaction.writing(operations, new ConsulUrl.Place(null, null, null));
+        Transaction transaction = Transaction.writing(operations, new ConsulUrl.Location(null, null, null));
         transaction.writeTo(json);
         assertThat(transaction.contentLength()).isEqualTo(json.size());
         return json;

@@ -41,14 +41,14 @@ final class Attempt<Q, A> extends ClientCall.Listener<A> {
 
     private final Endpoint endpoint;
     private final int connection;
-    private final Login.Token token;
+    private final EtcdLogin.Token token;
     private final ClientCall<Q, A> call;
     private final CompletableFuture<Outcome<A>> end = new CompletableFuture<>();
     private volatile boolean sent;
     private volatile boolean answering;
     private @Nullable A answer; // gRPC calls the listener's methods one at a time
 
-    private Attempt(Endpoint endpoint, MethodDescriptor<Q, A> method, Login.Token token, Deadline deadline) {
+    private Attempt(Endpoint endpoint, MethodDescriptor<Q, A> method, EtcdLogin.Token token, Deadline deadline) {
         this.endpoint = endpoint;
         this.token = token;
         this.connection = endpoint.connection();
@@ -62,7 +62,7 @@ final class Attempt<Q, A> extends ClientCall.Listener<A> {
     }
 
     static <Q, A> Attempt<Q, A> start(
-            Endpoint endpoint, MethodDescriptor<Q, A> method, Q request, Login.Token token, Deadline deadline) {
+            Endpoint endpoint, MethodDescriptor<Q, A> method, Q request, EtcdLogin.Token token, Deadline deadline) {
         Attempt<Q, A> attempt = new Attempt<>(endpoint, method, token, deadline);
         attempt.call.start(attempt, token.headers());
         attempt.call.request(1);
@@ -72,7 +72,7 @@ final class Attempt<Q, A> extends ClientCall.Listener<A> {
     }
 
     /** Returns the token with which the request was sent. */
-    Login.Token token() {
+    EtcdLogin.Token token() {
         return token;
     }
 

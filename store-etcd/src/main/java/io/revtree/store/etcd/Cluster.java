@@ -35,13 +35,13 @@ final class Cluster implements AutoCloseable {
     private static final int PARALLEL_MAX = 8;
 
     private final List<Endpoint> endpoints;
-    private final @Nullable Supplier<Login> login;
+    private final @Nullable Supplier<EtcdLogin> login;
     private final Duration connectTimeout;
     private final Duration requestTimeout;
-    private final Faults faults;
+    private final EtcdFaults faults;
     private final AtomicInteger current;
     private final Object loginLock = new Object();
-    private volatile Login.@Nullable Token token; // changed under loginLock
+    private volatile EtcdLogin.@Nullable Token token; // changed under loginLock
     private volatile boolean reached;
     private volatile boolean loggedIn; // at least once
     private volatile boolean closed;
@@ -49,10 +49,10 @@ final class Cluster implements AutoCloseable {
     /** @param login returns the present user and password; null if there is no user */
     Cluster(
             List<Endpoint> endpoints,
-            @Nullable Supplier<Login> login,
+            @Nullable Supplier<EtcdLogin> login,
             Duration connectTimeout,
             Duration requestTimeout,
-            Faults faults) {
+            EtcdFaults faults) {
         this.endpoints = endpoints;
         this.login = login;
         this.connectTimeout = connectTimeout;
@@ -105,7 +105,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Opens a watch on the current server. */
-    WatchStream watch(WatchCreateRequest request, Login.Token with) {
+    WatchStream watch(WatchCreateRequest request, EtcdLogin.Token with) {
         checkOpen();
         return WatchStream.open(endpoint(), with.headers(), request, requestTimeout);
     }
@@ -158,7 +158,7 @@ final class Cluster implements AutoCloseable {
         if (outcome.sent()) {
             reached = true;
         }
-        if (!outcome.sent() || Faults.isUnavailable(outcome.status())) {
+        if (!outcome.sent() || EtcdFaults.isUnavailable(outcome.status())) {
             leave(outcome.endpoint(), outcome.connection());
         }
     }
@@ -179,16 +179,16 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Returns the token that authenticates requests; null if a login is needed first. */
-    Login.@Nullable Token knownToken() {
+    EtcdLogin.@Nullable Token knownToken() {
         return token;
     }
 
     /** Returns the token that authenticates requests, and logs in if there is none. */
-    Login.Token token(Deadline deadline) {
+    EtcdLogin.Token token(Deadline deadline) {
         synchronized (loginLock) {
-            Login.Token known = token;
+            EtcdLogin.Token known = token;
             if (known == null) {
-                known = login == null ? Login.Token.NONE : new Login.Token(authenticate(login, deadline));
+                known = login == null ? EtcdLogin.Token.NONE : new EtcdLogin.Token(authenticate(login, deadline));
                 token = known;
             }
             return known;
@@ -196,7 +196,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Discards a token, so that the next request logs in again. Does nothing if another token has replaced it. */
-    void discard(Login.Token suspect) {
+    void discard(EtcdLogin.Token suspect) {
         synchronized (loginLock) {
             if (token == suspect) {
                 token = null;
@@ -204,17 +204,18 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    private String authenticate(Supplier<Login> current, Deadline deadline) {
+    private String authenticate(Supplier<EtcdLogin> current, Deadline deadline) {
         Attempt.Outcome<AuthenticateResponse> outcome;
         int tries = connectAttemptsMax();
         do {
             checkOpen();
-            Login user = read(current);
+            EtcdLogin user = read(current);
             AuthenticateRequest request = AuthenticateRequest.newBuilder()
                     .setName(user.user())
                     .setPassword(user.password())
                     .build();
-            outcome = Attempt.start(endpoint(), AuthGrpc.getAuthenticateMethod(), request, Login.Token.NONE, deadline)
+            outcome = Attempt.start(
+                            endpoint(), AuthGrpc.getAuthenticateMethod(), request, EtcdLogin.Token.NONE, deadline)
                     .await(connectTimeout, requestTimeout);
             learnFrom(outcome);
         } while (!outcome.sent() && --tries > 0 && !deadline.isExpired());
@@ -224,14 +225,14 @@ final class Cluster implements AutoCloseable {
         }
         // A user in the URL is ignored if authentication is disabled, as etcd's own clients do.
         if (outcome.status().getCode() == Status.Code.FAILED_PRECONDITION
-                && Faults.isAuthenticationDisabled(outcome.status())) {
+                && EtcdFaults.isAuthenticationDisabled(outcome.status())) {
             return "";
         }
         StoreException fault = faultOf(outcome, Request.Kind.READ);
-        throw loggedIn && Faults.isLoginRefused(outcome.status()) ? beingChanged(fault) : fault;
+        throw loggedIn && EtcdFaults.isLoginRefused(outcome.status()) ? beingChanged(fault) : fault;
     }
 
-    private Login read(Supplier<Login> current) {
+    private EtcdLogin read(Supplier<EtcdLogin> current) {
         try {
             return current.get();
         } catch (InvalidStoreUrlException e) {

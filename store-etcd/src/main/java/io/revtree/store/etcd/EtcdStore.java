@@ -46,14 +46,14 @@ final class EtcdStore implements KvStore {
     private static final int REFS_PAGE_MAX = 256;
 
     private final Cluster cluster;
-    private final Keys keys;
+    private final EtcdKeys keys;
     private final QuotaWarning quota;
     private final Transactions transactions;
     private final RefHints hints = new RefHints();
     private final Object watchLock = new Object();
-    private @Nullable RefWatch watch; // guarded by watchLock
+    private @Nullable EtcdRefWatch watch; // guarded by watchLock
 
-    private EtcdStore(Cluster cluster, Keys keys, QuotaWarning quota) {
+    private EtcdStore(Cluster cluster, EtcdKeys keys, QuotaWarning quota) {
         this.cluster = cluster;
         this.keys = keys;
         this.quota = quota;
@@ -63,7 +63,7 @@ final class EtcdStore implements KvStore {
     /**
      * Opens the store after a first request to the servers. The store owns the cluster's connections and closes them.
      */
-    static EtcdStore open(Cluster cluster, Keys keys, QuotaWarning quota) {
+    static EtcdStore open(Cluster cluster, EtcdKeys keys, QuotaWarning quota) {
         EtcdStore store = new EtcdStore(cluster, keys, quota);
         try {
             store.revision();
@@ -141,7 +141,7 @@ final class EtcdStore implements KvStore {
     @Override
     public Stream<BlobId> scanBlobs() {
         cluster.checkOpen();
-        return StreamSupport.stream(new BlobScan(cluster, keys), false);
+        return StreamSupport.stream(new EtcdBlobScan(cluster, keys), false);
     }
 
     @Override
@@ -149,7 +149,7 @@ final class EtcdStore implements KvStore {
         ByteString from = keys.blobs(prefix);
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(from)
-                .setRangeEnd(Keys.endOfPrefix(from))
+                .setRangeEnd(EtcdKeys.endOfPrefix(from))
                 .setKeysOnly(true)
                 .setLimit(limit)
                 .build();
@@ -167,7 +167,7 @@ final class EtcdStore implements KvStore {
     @Override
     public Map<String, byte[]> listRefs(String prefix) {
         ByteString from = keys.ref(Refs.checkPrefix(prefix));
-        ByteString end = Keys.endOfPrefix(from);
+        ByteString end = EtcdKeys.endOfPrefix(from);
         Map<String, byte[]> refs = new HashMap<>();
         RangeResponse page;
         do {
@@ -180,7 +180,7 @@ final class EtcdStore implements KvStore {
             page = cluster.ask(KVGrpc.getRangeMethod(), request, Request.Kind.READ);
             for (KeyValue ref : page.getKvsList()) {
                 refs.put(keys.parseRef(ref.getKey()), ref.getValue().toByteArray());
-                from = Keys.after(ref.getKey());
+                from = EtcdKeys.after(ref.getKey());
             }
         } while (page.getMore());
         return refs;
@@ -207,8 +207,8 @@ final class EtcdStore implements KvStore {
         try {
             write(publish.before());
         } catch (UnknownOutcomeException e) {
-            if (Faults.isFull(Status.fromThrowable(e))) {
-                throw Faults.full(cluster.toString(), e);
+            if (EtcdFaults.isFull(Status.fromThrowable(e))) {
+                throw EtcdFaults.full(cluster.toString(), e);
             }
             throw new StoreUnavailableException(
                     "ref " + ref + " was not moved, because it is unknown whether its blobs were written: "
@@ -221,8 +221,8 @@ final class EtcdStore implements KvStore {
                     .getSucceeded();
         } catch (UnknownOutcomeException e) {
             // A full etcd has answered, so the write cannot land later, and a read tells whether it has.
-            throw Faults.isFull(Status.fromThrowable(e)) && isKnownToHold(ref, expected)
-                    ? Faults.full(cluster.toString(), e)
+            throw EtcdFaults.isFull(Status.fromThrowable(e)) && isKnownToHold(ref, expected)
+                    ? EtcdFaults.full(cluster.toString(), e)
                     : e;
         }
     }
@@ -253,7 +253,7 @@ final class EtcdStore implements KvStore {
             if (watch == null) {
                 long from = revision() + 1;
                 cluster.checkOpen();
-                watch = new RefWatch(cluster, keys, hints, from);
+                watch = new EtcdRefWatch(cluster, keys, hints, from);
             }
         }
     }

@@ -95,31 +95,31 @@ public final class EtcdStoreProvider implements KvStoreProvider {
     }
 
     private static KvStore open(StoreUrl url, QuotaWarning quota, Function<Duration, List<Endpoint>> connecting) {
-        Keys keys = Keys.fromUrl(url);
-        Supplier<Login> login = login(url);
+        EtcdKeys keys = EtcdKeys.fromUrl(url);
+        Supplier<EtcdLogin> login = login(url);
         Duration connect = url.duration("connectTimeout", CONNECT_TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         Duration request = url.duration("requestTimeout", REQUEST_TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         List<Endpoint> endpoints = connecting.apply(connect);
         String servers = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         return EtcdStore.open(
-                new Cluster(endpoints, login, connect, request, new Faults(servers, keys.root())), keys, quota);
+                new Cluster(endpoints, login, connect, request, new EtcdFaults(servers, keys.root())), keys, quota);
     }
 
     /** Returns user and password as the URL names them at each call; null if it names none. */
-    private static @Nullable Supplier<Login> login(StoreUrl url) {
+    private static @Nullable Supplier<EtcdLogin> login(StoreUrl url) {
         if (url.user() == null) {
             return null;
         }
-        Supplier<Login> login = () -> {
+        Supplier<EtcdLogin> login = () -> {
             String user = url.user();
             String password = url.password();
             if (user == null || user.isEmpty() || password == null || password.isEmpty()) {
                 throw new InvalidStoreUrlException("the user of " + url
                         + " has no name or no password; write etcd://USER:${env:PASSWORD}@host:2379/prefix");
             }
-            return new Login(user, password);
+            return new EtcdLogin(user, password);
         };
-        Login unused = login.get(); // refuses what is missing
+        EtcdLogin unused = login.get(); // refuses what is missing
         return login;
     }
 

@@ -37,11 +37,11 @@ final class Request<Q, A> {
         this.request = request;
         this.kind = kind;
         this.deadline = Deadline.after(cluster.requestTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        Login.Token known = cluster.knownToken();
+        EtcdLogin.Token known = cluster.knownToken();
         this.underWay = known == null ? null : send(known);
     }
 
-    private Attempt<Q, A> send(Login.Token token) {
+    private Attempt<Q, A> send(EtcdLogin.Token token) {
         return Attempt.start(cluster.endpoint(), method, request, token, deadline);
     }
 
@@ -73,7 +73,7 @@ final class Request<Q, A> {
             if (answer != null) {
                 return answer;
             }
-            if (!renewed && cluster.hasLogin() && Faults.isTokenRefused(outcome.status())) {
+            if (!renewed && cluster.hasLogin() && EtcdFaults.isTokenRefused(outcome.status())) {
                 renewed = true;
                 cluster.discard(attempt.token());
                 continue;

@@ -31,9 +31,9 @@ final class Transactions {
     /** Blobs have up to 1 MiB, and all blobs of an answer come in one message. */
     private static final int READS_MAX = 64;
 
-    private final Keys keys;
+    private final EtcdKeys keys;
 
-    Transactions(Keys keys) {
+    Transactions(EtcdKeys keys) {
         this.keys = keys;
     }
 

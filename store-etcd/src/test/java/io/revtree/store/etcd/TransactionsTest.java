@@ -27,7 +27,7 @@ class TransactionsTest {
     private static final int SERVER_OPERATIONS_MAX = 128;
 
     private final Transactions transactions =
-            new Transactions(Keys.fromUrl(StoreUrl.parse("etcd://localhost/" + "p".repeat(255))));
+            new Transactions(EtcdKeys.fromUrl(StoreUrl.parse("etcd://localhost/" + "p".repeat(255))));
 
     @RepeatedTest(20)
     @DisplayName("respects a server's limits, and neither loses a blob nor sends one twice")

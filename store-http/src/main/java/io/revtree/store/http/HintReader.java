@@ -60,7 +60,7 @@ final class HintReader implements AutoCloseable {
         long pauseMillis = 10;
         while (isOpen()) {
             try (DataInputStream in = client.send(
-                    StoreOperation.WATCH, out -> StoreFrames.write(out, ""), client.requestTimeout(), silenceMax)) {
+                    StoreRoute.WATCH, out -> StoreFrames.write(out, ""), client.requestTimeout(), silenceMax)) {
                 if (!keep(in)) {
                     return;
                 }

@@ -43,7 +43,7 @@ final class HttpStore implements KvStore {
     HttpStore(StoreClient client) {
         this.client = client;
         this.hintReader = new HintReader(client, hints, HintReader.SILENCE_MAX);
-        this.limits = once(StoreOperation.LIMITS, out -> {}, HttpStore::readLimits);
+        this.limits = once(StoreRoute.LIMITS, out -> {}, HttpStore::readLimits);
     }
 
     private static StoreLimits readLimits(DataInputStream in) throws IOException {
@@ -57,13 +57,13 @@ final class HttpStore implements KvStore {
     }
 
     /** Sends a read again until it is answered, or the time of a request is over. */
-    private <T extends @Nullable Object> T read(StoreOperation operation, StoreClient.Body body, Result<T> result) {
+    private <T extends @Nullable Object> T read(StoreRoute operation, StoreClient.Body body, Result<T> result) {
         checkOpen();
         return ReadRetries.read(client.requestTimeout(), remaining -> once(operation, body, result));
     }
 
     /** Sends a read once. An answer that is lost does not matter, since nothing can have changed. */
-    private <T extends @Nullable Object> T once(StoreOperation operation, StoreClient.Body body, Result<T> result) {
+    private <T extends @Nullable Object> T once(StoreRoute operation, StoreClient.Body body, Result<T> result) {
         try {
             return send(operation, body, result);
         } catch (UnknownOutcomeException e) {
@@ -72,15 +72,15 @@ final class HttpStore implements KvStore {
     }
 
     /** Sends a write once. A connection that the server may have closed is replaced before, not by it. */
-    private <T extends @Nullable Object> T write(StoreOperation operation, StoreClient.Body body, Result<T> result) {
+    private <T extends @Nullable Object> T write(StoreRoute operation, StoreClient.Body body, Result<T> result) {
         checkOpen();
         if (System.nanoTime() - usedNanos > IDLE_NANOS) {
-            StoreLimits unused = read(StoreOperation.LIMITS, out -> {}, HttpStore::readLimits);
+            StoreLimits unused = read(StoreRoute.LIMITS, out -> {}, HttpStore::readLimits);
         }
         return send(operation, body, result);
     }
 
-    private <T extends @Nullable Object> T send(StoreOperation operation, StoreClient.Body body, Result<T> result) {
+    private <T extends @Nullable Object> T send(StoreRoute operation, StoreClient.Body body, Result<T> result) {
         try (DataInputStream in = client.send(operation, body, client.requestTimeout(), client.requestTimeout())) {
             T read = result.read(in);
             // To close a response before its end closes its connection, which another request may have taken by then.
@@ -105,7 +105,7 @@ final class HttpStore implements KvStore {
 
     @Override
     public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
-        return read(StoreOperation.READ, out -> StoreFrames.write(out, ids), in -> {
+        return read(StoreRoute.READ, out -> StoreFrames.write(out, ids), in -> {
             Map<BlobId, byte[]> blobs = new LinkedHashMap<>();
             while (StoreFrames.hasNext(in)) {
                 BlobId id = StoreFrames.readId(in);
@@ -121,18 +121,18 @@ final class HttpStore implements KvStore {
     @Override
     public void writeBlobs(Map<BlobId, byte[]> blobs) {
         limits.check(blobs);
-        boolean unused = write(StoreOperation.WRITE, out -> StoreFrames.write(out, blobs), in -> true);
+        boolean unused = write(StoreRoute.WRITE, out -> StoreFrames.write(out, blobs), in -> true);
     }
 
     @Override
     public StoreMoment moment() {
-        return read(StoreOperation.MOMENT, out -> {}, in -> new StoreMoment(in.readLong()));
+        return read(StoreRoute.MOMENT, out -> {}, in -> new StoreMoment(in.readLong()));
     }
 
     @Override
     public void deleteBlobs(Collection<BlobId> ids, StoreMoment before) {
         boolean unused = write(
-                StoreOperation.DELETE,
+                StoreRoute.DELETE,
                 out -> {
                     out.writeLong(before.value());
                     StoreFrames.write(out, ids);
@@ -145,7 +145,7 @@ final class HttpStore implements KvStore {
         checkOpen();
         DataInputStream in = ReadRetries.read(client.requestTimeout(), remaining -> {
             try {
-                return client.send(StoreOperation.SCAN, out -> {}, remaining, client.requestTimeout());
+                return client.send(StoreRoute.SCAN, out -> {}, remaining, client.requestTimeout());
             } catch (UnknownOutcomeException e) {
                 throw new StoreUnavailableException(String.valueOf(e.getMessage()), e);
             }
@@ -187,13 +187,13 @@ final class HttpStore implements KvStore {
     @Override
     public byte @Nullable [] readRef(String name) {
         Refs.checkName(name);
-        return read(StoreOperation.REF, out -> StoreFrames.write(out, name), StoreFrames::readValue);
+        return read(StoreRoute.REF, out -> StoreFrames.write(out, name), StoreFrames::readValue);
     }
 
     @Override
     public Map<String, byte[]> listRefs(String prefix) {
         Refs.checkPrefix(prefix);
-        return read(StoreOperation.REFS, out -> StoreFrames.write(out, prefix), in -> {
+        return read(StoreRoute.REFS, out -> StoreFrames.write(out, prefix), in -> {
             Map<String, byte[]> refs = new TreeMap<>();
             while (StoreFrames.hasNext(in)) {
                 String name = StoreFrames.readText(in);
@@ -210,7 +210,7 @@ final class HttpStore implements KvStore {
     public boolean compareAndSetRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
         checkMove(name, expected, next);
         return write(
-                StoreOperation.MOVE,
+                StoreRoute.MOVE,
                 out -> {
                     StoreFrames.write(out, name);
                     StoreFrames.write(out, expected);
@@ -224,7 +224,7 @@ final class HttpStore implements KvStore {
         checkMove(ref, expected, next);
         limits.check(blobs);
         return write(
-                StoreOperation.PUBLISH,
+                StoreRoute.PUBLISH,
                 out -> {
                     StoreFrames.write(out, blobs);
                     StoreFrames.write(out, ref);

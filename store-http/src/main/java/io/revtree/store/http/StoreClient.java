@@ -45,7 +45,7 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
      * @throws StoreUnavailableException if no server took the request, or its store is not available
      * @throws UnknownOutcomeException if it may have been carried out, also for a read
      */
-    DataInputStream send(StoreOperation operation, Body body, Duration timeout, Duration silenceMax) {
+    DataInputStream send(StoreRoute operation, Body body, Duration timeout, Duration silenceMax) {
         byte[] bytes = bytes(body);
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(operation.segment()))
                 .header("Content-Type", "application/octet-stream")
@@ -85,8 +85,8 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
     private DataInputStream begin(HttpResponse<InputStream> response) throws IOException {
         DataInputStream in = new DataInputStream(response.body());
         try {
-            if (Refusal.is(response)) {
-                throw Refusal.of(response, shown);
+            if (ForeignResponse.is(response)) {
+                throw ForeignResponse.of(response, shown);
             }
             int code = in.readUnsignedByte();
             if (code != StoreFrames.OK) {

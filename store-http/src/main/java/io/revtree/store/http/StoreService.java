@@ -76,7 +76,7 @@ public final class StoreService {
      * @return whether it is a watch
      */
     public static boolean isWatch(String operation) {
-        return StoreOperation.of(operation) == StoreOperation.WATCH;
+        return StoreRoute.of(operation) == StoreRoute.WATCH;
     }
 
     /** Ends the watches of clients, which then connect again. */
@@ -120,7 +120,7 @@ public final class StoreService {
             OutputStream response,
             BooleanSupplier isAllowed)
             throws IOException {
-        StoreOperation known = StoreOperation.of(operation);
+        StoreRoute known = StoreRoute.of(operation);
         if (known == null) {
             return false;
         }
@@ -150,7 +150,7 @@ public final class StoreService {
         StoreFrames.write(out, String.valueOf(fault.getMessage()));
     }
 
-    private void answer(StoreOperation operation, StoreRequest in, DataOutputStream out, BooleanSupplier isAllowed)
+    private void answer(StoreRoute operation, StoreRequest in, DataOutputStream out, BooleanSupplier isAllowed)
             throws IOException {
         switch (operation) {
             case LIMITS -> {

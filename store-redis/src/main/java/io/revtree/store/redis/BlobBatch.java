@@ -40,7 +40,7 @@ record BlobBatch(List<Map.Entry<BlobId, byte[]>> blobs) {
         return batches;
     }
 
-    List<byte[]> keys(Keys keys) {
+    List<byte[]> keys(RedisKeys keys) {
         return blobs.stream().map(blob -> keys.blob(blob.getKey())).toList();
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 interface CommandChannel extends AutoCloseable {
 
     /** Returns the client that this channel belongs to. */
-    ServerClient client();
+    NodeClient client();
 
     /** Returns false after the connection has failed or the channel was closed. */
     boolean isOpen();

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** Check of a server's configuration, which refuses a server that cannot keep a tree as the URL demands. */
 final class ConfigurationCheck {
 
-    private final Settings settings;
-    private final Faults faults;
+    private final RedisSettings settings;
+    private final RedisFaults faults;
 
-    ConfigurationCheck(Settings settings, Faults faults) {
+    ConfigurationCheck(RedisSettings settings, RedisFaults faults) {
         this.settings = settings;
         this.faults = faults;
     }
@@ -20,7 +20,7 @@ final class ConfigurationCheck {
      *
      * @throws StoreException if the server may evict keys, or cannot acknowledge writes as the option {@code ack} demands
      */
-    void check(ServerClient client) {
+    void check(NodeClient client) {
         try (CommandChannel channel = client.openChannel()) {
             checkEviction(channel);
             AckRequirement ack = settings.ack();

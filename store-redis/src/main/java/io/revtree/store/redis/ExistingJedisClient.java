@@ -20,7 +20,7 @@ final class ExistingJedisClient implements MasterConnector {
     private static final String SERVER = "the address of the Jedis client";
 
     private final Supplier<Pool<Connection>> masterPool;
-    private final Faults faults;
+    private final RedisFaults faults;
     private volatile boolean closed;
 
     /**
@@ -28,22 +28,22 @@ final class ExistingJedisClient implements MasterConnector {
      *
      * @throws IllegalArgumentException if the client is of a kind that hides its connections
      */
-    ExistingJedisClient(UnifiedJedis client, Settings settings) {
-        faults = new Faults(settings);
+    ExistingJedisClient(UnifiedJedis client, RedisSettings settings) {
+        faults = new RedisFaults(settings);
         if (client instanceof RedisClient single) {
             masterPool = single::getPool;
         } else if (client instanceof RedisSentinelClient sentinels) {
             masterPool = () ->
                     sentinels.getPrimaryNodesConnectionMap().values().iterator().next();
         } else if (client instanceof RedisClusterClient cluster) {
-            masterPool = () -> poolOfNode(cluster, new Keys(settings.prefix()));
+            masterPool = () -> poolOfNode(cluster, new RedisKeys(settings.prefix()));
         } else {
             throw new IllegalArgumentException("a store needs a RedisClient, RedisSentinelClient or RedisClusterClient"
                     + " of Jedis, and this is a " + client.getClass().getName());
         }
     }
 
-    private static Pool<Connection> poolOfNode(RedisClusterClient cluster, Keys keys) {
+    private static Pool<Connection> poolOfNode(RedisClusterClient cluster, RedisKeys keys) {
         cluster.exists(keys.unused()); // so that the client notices if the slot has moved
         try (Connection connection = cluster.getConnectionFromSlot(keys.slot())) {
             Pool<Connection> pool =
@@ -56,7 +56,7 @@ final class ExistingJedisClient implements MasterConnector {
     }
 
     @Override
-    public ServerClient connectToMaster() {
+    public NodeClient connectToMaster() {
         try {
             Pool<Connection> pool = masterPool.get();
             return new JedisServerClient(SERVER, pool, pool::getResource, () -> discardIdle(pool));

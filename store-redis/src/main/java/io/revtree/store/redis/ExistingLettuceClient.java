@@ -19,9 +19,9 @@ final class ExistingLettuceClient implements MasterConnector {
     private static final String SERVER = "the address of the Lettuce client";
 
     private final AbstractRedisClient client;
-    private final Settings settings;
-    private final Keys keys;
-    private final Faults faults;
+    private final RedisSettings settings;
+    private final RedisKeys keys;
+    private final RedisFaults faults;
     /** Client for single nodes of a Cluster, with the threads and options of the application's client. */
     private final @Nullable RedisClient nodes;
 
@@ -30,11 +30,11 @@ final class ExistingLettuceClient implements MasterConnector {
      *
      * @throws IllegalArgumentException if the client is of an unknown kind
      */
-    ExistingLettuceClient(AbstractRedisClient client, Settings settings) {
+    ExistingLettuceClient(AbstractRedisClient client, RedisSettings settings) {
         this.client = client;
         this.settings = settings;
-        keys = new Keys(settings.prefix());
-        faults = new Faults(settings);
+        keys = new RedisKeys(settings.prefix());
+        faults = new RedisFaults(settings);
         if (client instanceof RedisClusterClient cluster) {
             nodes = RedisClient.create(cluster.getResources());
             nodes.setOptions(cluster.getOptions());
@@ -47,7 +47,7 @@ final class ExistingLettuceClient implements MasterConnector {
     }
 
     @Override
-    public ServerClient connectToMaster() {
+    public NodeClient connectToMaster() {
         try {
             if (client instanceof RedisClient single) {
                 return connect(

@@ -24,7 +24,7 @@ final class JedisChannel implements CommandChannel {
     }
 
     @Override
-    public ServerClient client() {
+    public NodeClient client() {
         return client;
     }
 

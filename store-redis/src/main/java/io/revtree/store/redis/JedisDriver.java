@@ -36,7 +36,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Redis driver that uses a pool of plain Jedis connections for each server. The clients that Jedis has for Sentinel and
  * Cluster are not used, because they repeat commands whose outcome is unknown.
  */
-final class JedisDriver implements Driver {
+final class JedisDriver implements ClientLibrary {
 
     /**
      * Age at which an unused connection is closed. It is less than the few minutes after which load balancers forget a
@@ -44,16 +44,16 @@ final class JedisDriver implements Driver {
      */
     private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
-    private final Settings settings;
+    private final RedisSettings settings;
     private final HostLookup hostLookup;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    JedisDriver(Settings settings) {
+    JedisDriver(RedisSettings settings) {
         this(settings, InetAddress::getAllByName);
     }
 
-    JedisDriver(Settings settings, HostLookup hostLookup) {
+    JedisDriver(RedisSettings settings, HostLookup hostLookup) {
         this.settings = settings;
         this.hostLookup = hostLookup;
     }
@@ -64,7 +64,7 @@ final class JedisDriver implements Driver {
     }
 
     @Override
-    public ServerClient connect(HostPort server, String certificateName, Supplier<Login> login) {
+    public NodeClient connect(HostPort server, String certificateName, Supplier<RedisLogin> login) {
         Connector connector = new Connector(server, certificateName, login);
         ConnectionPool pool = new ConnectionPool(connector, poolConfig());
         JedisServerClient client = new JedisServerClient(server.toString(), pool, connector::create, pool::close);
@@ -98,11 +98,11 @@ final class JedisDriver implements Driver {
 
         private final HostPort server;
         private final String certificateName;
-        private final Supplier<Login> login;
+        private final Supplier<RedisLogin> login;
         private volatile @Nullable InetAddress address;
         private volatile Instant lastFailure = Instant.MIN;
 
-        Connector(HostPort server, String certificateName, Supplier<Login> login) {
+        Connector(HostPort server, String certificateName, Supplier<RedisLogin> login) {
             this.server = server;
             this.certificateName = certificateName;
             this.login = login;
@@ -122,7 +122,7 @@ final class JedisDriver implements Driver {
         }
 
         private JedisClientConfig config() {
-            Login present = login.get();
+            RedisLogin present = login.get();
             DefaultJedisClientConfig.Builder config = DefaultJedisClientConfig.builder()
                     .protocol(RedisProtocol.RESP2)
                     .clientName(settings.clientName())
@@ -147,7 +147,7 @@ final class JedisDriver implements Driver {
             if (pooled.getLastReturnInstant().isBefore(lastFailure)) {
                 return false;
             }
-            if (pooled.getIdleDuration().compareTo(ServerClient.UNCHECKED_IDLE_MAX) < 0) {
+            if (pooled.getIdleDuration().compareTo(NodeClient.UNCHECKED_IDLE_MAX) < 0) {
                 return true;
             }
             try {

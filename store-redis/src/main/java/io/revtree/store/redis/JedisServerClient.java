@@ -13,7 +13,7 @@ import redis.clients.jedis.util.Pool;
  * Client with a pool of connections, each used by one thread at a time. It is closed after a connection has failed,
  * because the others may have failed too.
  */
-final class JedisServerClient implements ServerClient {
+final class JedisServerClient implements NodeClient {
 
     private final String server;
     private final Pool<Connection> pool;

@@ -6,7 +6,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Subscription over its own connection, with a thread that passes each message to a listener. */
-final class JedisSubscription implements ServerClient.Subscription {
+final class JedisSubscription implements NodeClient.Subscription {
 
     private final Connection connection;
     private final Thread thread;

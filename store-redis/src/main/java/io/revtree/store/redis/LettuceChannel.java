@@ -40,7 +40,7 @@ final class LettuceChannel implements CommandChannel {
     }
 
     @Override
-    public ServerClient client() {
+    public NodeClient client() {
         return client;
     }
 
@@ -51,7 +51,7 @@ final class LettuceChannel implements CommandChannel {
 
     /** Returns whether the connection is open and, if it was idle, answers a ping. */
     boolean isAlive(Duration timeout) {
-        if (System.nanoTime() - lastReplyNanos >= ServerClient.UNCHECKED_IDLE_MAX.toNanos()) {
+        if (System.nanoTime() - lastReplyNanos >= NodeClient.UNCHECKED_IDLE_MAX.toNanos()) {
             try {
                 send(PING, timeout);
             } catch (RequestFailedException e) {

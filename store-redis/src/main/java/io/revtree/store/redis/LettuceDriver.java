@@ -36,12 +36,12 @@ import java.util.function.Supplier;
  * Driver that uses Lettuce. Automatic reconnects are off, because Lettuce would then repeat commands, and queue
  * commands while it has no connection.
  */
-final class LettuceDriver implements Driver {
+final class LettuceDriver implements ClientLibrary {
 
     private static final int THREADS = 2;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Settings settings;
+    private final RedisSettings settings;
     private final ClientResources resources;
     private final RedisClient client;
     /** Names that the certificates of servers must have, by the hosts of these. */
@@ -53,7 +53,7 @@ final class LettuceDriver implements Driver {
     private final ReadWriteLock closing = new ReentrantReadWriteLock();
     private boolean closed; // guarded by closing
 
-    LettuceDriver(Settings settings) {
+    LettuceDriver(RedisSettings settings) {
         this.settings = settings;
         DefaultClientResources.Builder builder =
                 DefaultClientResources.builder().ioThreadPoolSize(THREADS).computationThreadPoolSize(THREADS);
@@ -65,7 +65,7 @@ final class LettuceDriver implements Driver {
         client.setOptions(options(settings));
     }
 
-    private static ClientOptions options(Settings settings) {
+    private static ClientOptions options(RedisSettings settings) {
         ClientOptions.Builder options = ClientOptions.builder()
                 .autoReconnect(false)
                 .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
@@ -107,7 +107,7 @@ final class LettuceDriver implements Driver {
     }
 
     @Override
-    public ServerClient connect(HostPort server, String certificateName, Supplier<Login> login) {
+    public NodeClient connect(HostPort server, String certificateName, Supplier<RedisLogin> login) {
         certificateNames.put(server.host(), certificateName);
         return new LettuceServerClient(
                 server.toString(),
@@ -116,8 +116,8 @@ final class LettuceDriver implements Driver {
                 settings);
     }
 
-    private RedisURI uri(HostPort server, Supplier<Login> login) {
-        Login present = login.get();
+    private RedisURI uri(HostPort server, Supplier<RedisLogin> login) {
+        RedisLogin present = login.get();
         RedisURI.Builder uri = RedisURI.builder()
                 .withHost(server.host())
                 .withPort(server.port())

@@ -22,11 +22,11 @@ import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 
 /** Lettuce client of one Redis server, with one shared connection and a pool of connections for exclusive use. */
-final class LettuceServerClient implements ServerClient {
+final class LettuceServerClient implements NodeClient {
 
     private final String server;
     private final Supplier<StatefulRedisPubSubConnection<byte[], byte[]>> subscriptionConnections;
-    private final Settings settings;
+    private final RedisSettings settings;
     private final LettuceChannel sharedChannel;
     private final GenericObjectPool<LettuceChannel> reservedConnections;
     private volatile boolean closed;
@@ -41,7 +41,7 @@ final class LettuceServerClient implements ServerClient {
             String server,
             Supplier<StatefulRedisConnection<byte[], byte[]>> connections,
             Supplier<StatefulRedisPubSubConnection<byte[], byte[]>> subscriptionConnections,
-            Settings settings) {
+            RedisSettings settings) {
         this.server = server;
         this.subscriptionConnections = subscriptionConnections;
         this.settings = settings;

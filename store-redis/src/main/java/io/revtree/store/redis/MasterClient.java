@@ -29,21 +29,21 @@ final class MasterClient implements AutoCloseable {
 
     private static final int TRIES_MAX = 3;
 
-    private final Settings settings;
+    private final RedisSettings settings;
     private final MasterConnector connector;
-    private final Faults faults;
+    private final RedisFaults faults;
     private final ConfigurationCheck configurationCheck;
     private final Lock connecting = new ReentrantLock();
-    private volatile @Nullable ServerClient latest; // possibly not checked yet; set while connecting is held
-    private volatile @Nullable ServerClient current; // the last one that was accepted; set while connecting is held
+    private volatile @Nullable NodeClient latest; // possibly not checked yet; set while connecting is held
+    private volatile @Nullable NodeClient current; // the last one that was accepted; set while connecting is held
     private volatile boolean closed;
     private final AtomicInteger failures = new AtomicInteger();
     private @Nullable StoreException lastFailure; // guarded by connecting
 
-    MasterClient(Settings settings, MasterConnector connector) {
+    MasterClient(RedisSettings settings, MasterConnector connector) {
         this.settings = settings;
         this.connector = connector;
-        faults = new Faults(settings);
+        faults = new RedisFaults(settings);
         configurationCheck = new ConfigurationCheck(settings, faults);
     }
 
@@ -78,7 +78,7 @@ final class MasterClient implements AutoCloseable {
     }
 
     private List<@Nullable Object> readOnce(List<Command> commands, Duration timeout) {
-        ServerClient server = connect();
+        NodeClient server = connect();
         List<Command> request = new ArrayList<>(commands);
         request.add(ServerInfo.REQUEST);
         try (CommandChannel channel = open(server::openChannel)) {
@@ -95,8 +95,8 @@ final class MasterClient implements AutoCloseable {
     }
 
     /** Subscribes to the names of moved refs, until the connection fails. */
-    ServerClient.Subscription subscribe(byte[] channel, Consumer<byte[]> listener) {
-        ServerClient server = connect();
+    NodeClient.Subscription subscribe(byte[] channel, Consumer<byte[]> listener) {
+        NodeClient server = connect();
         try {
             return server.subscribe(channel, listener);
         } catch (RequestFailedException e) {
@@ -108,7 +108,7 @@ final class MasterClient implements AutoCloseable {
     List<@Nullable Object> write(List<Command> scripts) {
         @Nullable Object[] replies = new @Nullable Object[scripts.size()];
         for (int tries = 1; ; tries++) {
-            ServerClient server = connect();
+            NodeClient server = connect();
             // A server reads nothing from a connection that waits for an acknowledgement.
             try (CommandChannel channel =
                     open(settings.ack() != null ? server::reserveConnection : server::openChannelForWrites)) {
@@ -156,7 +156,7 @@ final class MasterClient implements AutoCloseable {
      * @return null if each script has a reply, otherwise the refusal of a server that is no longer the master
      */
     private @Nullable ErrorReply run(CommandChannel channel, List<Command> scripts, @Nullable Object[] replies) {
-        ServerClient server = channel.client();
+        NodeClient server = channel.client();
         AckRequirement ack = settings.ack();
         for (int tries = 1; ; tries++) {
             List<Integer> sent = new ArrayList<>();
@@ -200,7 +200,7 @@ final class MasterClient implements AutoCloseable {
         }
     }
 
-    private void checkReply(ServerClient server, @Nullable Object reply) {
+    private void checkReply(NodeClient server, @Nullable Object reply) {
         if (reply instanceof ErrorReply error) {
             if (error.isFromFormerMaster()) {
                 server.close();
@@ -224,7 +224,7 @@ final class MasterClient implements AutoCloseable {
     /** Reserves one connection to the master. It must be closed. */
     CommandChannel reserveConnection() {
         for (int tries = 1; ; tries++) {
-            ServerClient server = connect();
+            NodeClient server = connect();
             try {
                 return open(server::reserveConnection);
             } catch (RequestFailedException e) {
@@ -255,9 +255,9 @@ final class MasterClient implements AutoCloseable {
      * Returns the client for the present master, and locates the master if there is none. Threads that wait for this
      * share the result, also if it is a failure.
      */
-    private ServerClient connect() {
+    private NodeClient connect() {
         checkOpen();
-        ServerClient client = current;
+        NodeClient client = current;
         if (client != null && client.isOpen()) {
             return client;
         }
@@ -278,13 +278,13 @@ final class MasterClient implements AutoCloseable {
         }
     }
 
-    private ServerClient reconnect() {
-        ServerClient broken = latest;
+    private NodeClient reconnect() {
+        NodeClient broken = latest;
         if (broken != null) {
             broken.close();
         }
         try {
-            ServerClient client = connector.connectToMaster();
+            NodeClient client = connector.connectToMaster();
             latest = client;
             if (closed) { // close() may have run before latest was set
                 client.close();
@@ -304,7 +304,7 @@ final class MasterClient implements AutoCloseable {
     public void close() {
         closed = true;
         connector.close();
-        ServerClient client = latest;
+        NodeClient client = latest;
         if (client != null) {
             client.close();
         }

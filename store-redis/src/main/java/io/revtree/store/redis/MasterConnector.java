@@ -12,7 +12,7 @@ interface MasterConnector extends AutoCloseable {
      * @throws StoreUnavailableException if there is no master at present
      * @throws StoreException if the servers are not as the URL or the client says
      */
-    ServerClient connectToMaster();
+    NodeClient connectToMaster();
 
     /** Closes what this object has opened, while any thread may use it. */
     @Override

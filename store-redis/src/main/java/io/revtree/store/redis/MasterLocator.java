@@ -18,27 +18,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class MasterLocator implements MasterConnector {
 
-    private final Settings settings;
-    private final Driver driver;
-    private final Keys keys;
-    private final Faults faults;
+    private final RedisSettings settings;
+    private final ClientLibrary driver;
+    private final RedisKeys keys;
+    private final RedisFaults faults;
     /**
      * Sentinels of the URL, or the nodes of a Cluster: those of the URL, then the last known ones. Each has the host of
      * the URL by which it became known. The one that answered last comes first.
      */
     private Map<HostPort, String> informants = new LinkedHashMap<>();
 
-    MasterLocator(Settings settings, Driver driver) {
+    MasterLocator(RedisSettings settings, ClientLibrary driver) {
         this.settings = settings;
         this.driver = driver;
-        keys = new Keys(settings.prefix());
-        faults = new Faults(settings);
+        keys = new RedisKeys(settings.prefix());
+        faults = new RedisFaults(settings);
         settings.hosts().forEach(host -> informants.put(host, host.host()));
     }
 
     @Override
-    public ServerClient connectToMaster() {
-        if (settings.mode() == Settings.Mode.STANDALONE) {
+    public NodeClient connectToMaster() {
+        if (settings.mode() == RedisSettings.Mode.STANDALONE) {
             HostPort server = settings.hosts().get(0);
             return connectToMaster(server, server.host());
         }
@@ -49,7 +49,7 @@ final class MasterLocator implements MasterConnector {
         for (Map.Entry<HostPort, String> informant : List.copyOf(informants.entrySet())) {
             HostPort asked = informant.getKey();
             try {
-                HostPort master = settings.mode() == Settings.Mode.SENTINEL
+                HostPort master = settings.mode() == RedisSettings.Mode.SENTINEL
                         ? askSentinel(asked)
                         : askNode(asked, informant.getValue());
                 answered = true;
@@ -58,7 +58,7 @@ final class MasterLocator implements MasterConnector {
                     return connectToMaster(master, informant.getValue());
                 }
                 reasons.add(
-                        settings.mode() == Settings.Mode.SENTINEL
+                        settings.mode() == RedisSettings.Mode.SENTINEL
                                 ? "the sentinel at " + asked + " does not know a master named " + settings.masterName()
                                         + " (option master)"
                                 : asked + " reports that no node serves the slot " + keys.slot());
@@ -66,7 +66,7 @@ final class MasterLocator implements MasterConnector {
                 reasons.add(e.getMessage());
             } catch (RequestFailedException e) {
                 StoreException fault =
-                        settings.mode() == Settings.Mode.SENTINEL ? faults.askingSentinel(e) : faults.reading(e);
+                        settings.mode() == RedisSettings.Mode.SENTINEL ? faults.askingSentinel(e) : faults.reading(e);
                 reasons.add(fault.getMessage());
                 if (fault instanceof StoreUnavailableException) {
                     unreachable = e;
@@ -88,9 +88,9 @@ final class MasterLocator implements MasterConnector {
         informants = ordered;
     }
 
-    private ServerClient connectToMaster(HostPort server, String urlHost) {
+    private NodeClient connectToMaster(HostPort server, String urlHost) {
         try {
-            ServerClient client = connect(server, urlHost, settings.login());
+            NodeClient client = connect(server, urlHost, settings.login());
             try {
                 check(ServerInfo.request(client, settings.connectTimeout()), server);
                 return client;
@@ -107,7 +107,7 @@ final class MasterLocator implements MasterConnector {
      * Connects to a server. Servers announce each other by IP address, while their certificates usually have names. If
      * a certificate does not have the address, it must have the host of the URL by which the server became known.
      */
-    private ServerClient connect(HostPort server, String urlHost, Supplier<Login> login) {
+    private NodeClient connect(HostPort server, String urlHost, Supplier<RedisLogin> login) {
         String certificateName = settings.tlsName();
         if (certificateName != null) {
             return driver.connect(server, certificateName, login);
@@ -123,7 +123,7 @@ final class MasterLocator implements MasterConnector {
     }
 
     private void check(ServerInfo info, HostPort server) {
-        boolean cluster = settings.mode() == Settings.Mode.CLUSTER;
+        boolean cluster = settings.mode() == RedisSettings.Mode.CLUSTER;
         if (info.isClusterNode() != cluster) {
             throw cluster ? faults.isNotInCluster(server) : faults.isInCluster(server);
         }
@@ -133,7 +133,7 @@ final class MasterLocator implements MasterConnector {
     }
 
     private @Nullable HostPort askSentinel(HostPort sentinel) {
-        try (ServerClient client = connect(sentinel, sentinel.host(), settings.sentinelLogin())) {
+        try (NodeClient client = connect(sentinel, sentinel.host(), settings.sentinelLogin())) {
             Object reply = ServerInfo.ask(
                     client,
                     Command.of("SENTINEL", "get-master-addr-by-name", settings.masterName()),
@@ -146,7 +146,7 @@ final class MasterLocator implements MasterConnector {
 
     private @Nullable HostPort askNode(HostPort node, String urlHost) {
         Object reply;
-        try (ServerClient client = connect(node, urlHost, settings.login())) {
+        try (NodeClient client = connect(node, urlHost, settings.login())) {
             if (!ServerInfo.request(client, settings.connectTimeout()).isClusterNode()) {
                 throw faults.isNotInCluster(node);
             }

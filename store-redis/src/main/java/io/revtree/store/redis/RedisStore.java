@@ -51,16 +51,16 @@ final class RedisStore implements KvStore {
     private static final int DELETE_BATCH = 1024;
     private static final int MOMENT_JUMP_MICROS_MAX = 1_000_000;
 
-    private final Settings settings;
+    private final RedisSettings settings;
     private final MasterClient master;
     private final RefHints hints = new RefHints();
-    private final RefWatch watch;
+    private final RedisRefWatch watch;
 
     /**
      * Keys of the tree. They are those of a new tree until the ref {@code meta} has been read, which decides the
      * layout.
      */
-    private volatile Keys keys;
+    private volatile RedisKeys keys;
 
     /**
      * Last known moment of the server, in decimal digits. The array is never changed. The moment can go back, because a
@@ -71,15 +71,15 @@ final class RedisStore implements KvStore {
     /** Highest moment that this handle has returned. */
     private final AtomicLong highestMoment = new AtomicLong();
 
-    private RedisStore(Settings settings, MasterConnector connector) {
+    private RedisStore(RedisSettings settings, MasterConnector connector) {
         this.settings = settings;
-        keys = new Keys(settings.prefix());
+        keys = new RedisKeys(settings.prefix());
         master = new MasterClient(settings, connector);
-        watch = new RefWatch(master, keys, hints, settings.pollInterval());
+        watch = new RedisRefWatch(master, keys, hints, settings.pollInterval());
     }
 
     /** Opens the store after a first read from the server. The store owns the connector and closes it. */
-    static RedisStore open(Settings settings, MasterConnector connector) {
+    static RedisStore open(RedisSettings settings, MasterConnector connector) {
         RedisStore store = new RedisStore(settings, connector);
         try {
             store.readRef(LayoutMark.REF);
@@ -189,7 +189,7 @@ final class RedisStore implements KvStore {
     @Override
     public Stream<BlobId> scanBlobs() {
         master.checkOpen();
-        return StreamSupport.stream(new BlobScan(master, keys), false);
+        return StreamSupport.stream(new RedisBlobScan(master, keys), false);
     }
 
     @Override

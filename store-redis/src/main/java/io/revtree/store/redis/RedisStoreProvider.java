@@ -69,8 +69,8 @@ public final class RedisStoreProvider implements KvStoreProvider {
 
     @Override
     public KvStore open(StoreUrl url) {
-        Settings settings = Settings.of(url);
-        Driver driver = settings.jedis() ? new JedisDriver(settings) : new LettuceDriver(settings);
+        RedisSettings settings = RedisSettings.of(url);
+        ClientLibrary driver = settings.jedis() ? new JedisDriver(settings) : new LettuceDriver(settings);
         return RedisStore.open(settings, new MasterLocator(settings, driver));
     }
 
@@ -90,7 +90,7 @@ public final class RedisStoreProvider implements KvStoreProvider {
      * @throws StoreException if the store cannot be used
      */
     public static KvStore openOnJedis(StoreUrl url, UnifiedJedis client) {
-        Settings settings = clientSettings(url);
+        RedisSettings settings = clientSettings(url);
         ExistingJedisClient connector;
         try {
             connector = new ExistingJedisClient(client, settings);
@@ -115,16 +115,16 @@ public final class RedisStoreProvider implements KvStoreProvider {
      * @throws StoreException if the store cannot be used
      */
     public static KvStore openOnLettuce(StoreUrl url, AbstractRedisClient client) {
-        Settings settings = clientSettings(url);
+        RedisSettings settings = clientSettings(url);
         return RedisStore.open(settings, new ExistingLettuceClient(client, settings));
     }
 
-    private static Settings clientSettings(StoreUrl url) {
+    private static RedisSettings clientSettings(StoreUrl url) {
         if (!url.scheme().equals("redis") || url.hasAuthority()) {
             throw new InvalidStoreUrlException(
                     url + " is not possible with a client, which knows its servers; write redis:NAME");
         }
         url.checkOptions(CLIENT_OPTIONS);
-        return Settings.ofClient(url);
+        return RedisSettings.ofClient(url);
     }
 }

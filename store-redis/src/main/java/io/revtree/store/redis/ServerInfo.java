@@ -21,7 +21,7 @@ record ServerInfo(String mode, String role) {
      *
      * @throws RequestFailedException if the server does not answer, or refuses to
      */
-    static ServerInfo request(ServerClient client, Duration timeout) {
+    static ServerInfo request(NodeClient client, Duration timeout) {
         return of(ask(client, REQUEST, timeout));
     }
 
@@ -46,7 +46,7 @@ record ServerInfo(String mode, String role) {
      *
      * @throws RequestFailedException if there is no reply, or an error reply
      */
-    static @Nullable Object ask(ServerClient client, Command command, Duration timeout) {
+    static @Nullable Object ask(NodeClient client, Command command, Duration timeout) {
         try (CommandChannel channel = client.openChannel()) {
             Object reply = channel.send(List.of(command), timeout).get(0);
             if (reply instanceof ErrorReply error) {

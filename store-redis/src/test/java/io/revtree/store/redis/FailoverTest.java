@@ -37,14 +37,14 @@ class FailoverTest {
     private KvStore open() {
         MasterConnector connector = new MasterConnector() {
             @Override
-            public ServerClient connectToMaster() {
+            public NodeClient connectToMaster() {
                 return masters.remove();
             }
 
             @Override
             public void close() {}
         };
-        return RedisStore.open(Settings.of(StoreUrl.parse("redis://db/x")), connector);
+        return RedisStore.open(RedisSettings.of(StoreUrl.parse("redis://db/x")), connector);
     }
 
     @Test
@@ -98,7 +98,7 @@ class FailoverTest {
     }
 
     /** Server in memory, and the client for it. It moves every ref without a comparison. */
-    private static final class TestServer implements ServerClient {
+    private static final class TestServer implements NodeClient {
 
         private final Set<String> refs = new HashSet<>();
         private int blobs;
@@ -161,7 +161,7 @@ class FailoverTest {
         public CommandChannel reserveConnection() {
             return new CommandChannel() {
                 @Override
-                public ServerClient client() {
+                public NodeClient client() {
                     return TestServer.this;
                 }
 

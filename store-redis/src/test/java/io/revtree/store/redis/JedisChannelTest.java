@@ -18,7 +18,7 @@ class JedisChannelTest {
     void aBrokenConnectionIsDiscardedAlthoughThePoolCannotReplaceIt() throws IOException {
         try (ScriptedServer server = new ScriptedServer((connection, command) -> ScriptedServer.master(command));
                 ConnectionPool pool = poolThatConnectsOnce(new HostAndPort("127.0.0.1", server.port()))) {
-            ServerClient client = new JedisServerClient("server", pool, pool::getResource, pool::clear);
+            NodeClient client = new JedisServerClient("server", pool, pool::getResource, pool::clear);
             CommandChannel channel = client.openChannel();
             client.close();
 

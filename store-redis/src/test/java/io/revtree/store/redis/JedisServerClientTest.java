@@ -21,8 +21,8 @@ class JedisServerClientTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static ServerClient connect(JedisDriver driver, String host, ScriptedServer server) {
-        return driver.connect(new HostPort(host, server.port()), host, () -> new Login(null, null, 0));
+    private static NodeClient connect(JedisDriver driver, String host, ScriptedServer server) {
+        return driver.connect(new HostPort(host, server.port()), host, () -> new RedisLogin(null, null, 0));
     }
 
     @SuppressWarnings("NullAway") // it does not see in class files that an answer may be null
@@ -30,8 +30,8 @@ class JedisServerClientTest {
         return channel.send(List.of(Command.of("PING", new String[0])), TIMEOUT);
     }
 
-    private static Settings settings() {
-        return Settings.of(StoreUrl.parse("redis://db/x"));
+    private static RedisSettings settings() {
+        return RedisSettings.of(StoreUrl.parse("redis://db/x"));
     }
 
     @Test
@@ -63,7 +63,7 @@ class JedisServerClientTest {
         };
         try (ScriptedServer server = new ScriptedServer((connection, command) -> ScriptedServer.master(command))) {
             JedisDriver driver = new JedisDriver(settings(), hostLookup);
-            ServerClient client = connect(driver, "db", server);
+            NodeClient client = connect(driver, "db", server);
             try (CommandChannel first = client.openChannel();
                     CommandChannel second = client.openChannel()) {
                 assertThat(ping(first)).hasSize(1);
@@ -79,7 +79,7 @@ class JedisServerClientTest {
     void isClosedWhenNoConnectionIsAccepted() throws IOException {
         try (ScriptedServer server = new ScriptedServer((connection, command) -> ScriptedServer.master(command))) {
             JedisDriver driver = new JedisDriver(settings());
-            ServerClient client = connect(driver, "127.0.0.1", server);
+            NodeClient client = connect(driver, "127.0.0.1", server);
             try (CommandChannel first = client.openChannel()) {
                 server.refuseConnections();
                 assertThatThrownBy(client::openChannel).isInstanceOf(RequestFailedException.class);

@@ -20,8 +20,8 @@ class UrlFuzzTest {
             return;
         }
         try {
-            Settings settings = Settings.of(StoreUrl.parse(text));
-            assertThat(Settings.of(StoreUrl.parse(text)).hosts()).isEqualTo(settings.hosts());
+            RedisSettings settings = RedisSettings.of(StoreUrl.parse(text));
+            assertThat(RedisSettings.of(StoreUrl.parse(text)).hosts()).isEqualTo(settings.hosts());
         } catch (InvalidStoreUrlException e) {
             assertThat(e.getMessage()).isNotBlank();
         }

@@ -83,7 +83,7 @@ final class Backup {
                 step.run(handles);
                 return true;
             } catch (RocksDBException e) {
-                throw Faults.backup(database.folder(), e);
+                throw RocksDbFaults.backup(database.folder(), e);
             }
         });
     }

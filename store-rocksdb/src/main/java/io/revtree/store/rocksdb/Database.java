@@ -84,7 +84,7 @@ abstract class Database implements AutoCloseable {
             try {
                 return reader.read(open);
             } catch (RocksDBException e) {
-                throw Faults.reading(folder, e);
+                throw RocksDbFaults.reading(folder, e);
             }
         });
     }
@@ -125,14 +125,14 @@ abstract class Database implements AutoCloseable {
         RocksHandles open = handles;
         if (open == null) {
             handlesLock.readLock().unlock();
-            throw Faults.closed(folder);
+            throw RocksDbFaults.closed(folder);
         }
         return open;
     }
 
     final void checkOpen() {
         if (closed) {
-            throw Faults.closed(folder);
+            throw RocksDbFaults.closed(folder);
         }
     }
 
@@ -143,7 +143,7 @@ abstract class Database implements AutoCloseable {
         try {
             handles = openHandles();
         } catch (RocksDBException e) {
-            throw Faults.opening(folder, e);
+            throw RocksDbFaults.opening(folder, e);
         } finally {
             handlesLock.writeLock().unlock();
         }
@@ -172,7 +172,7 @@ abstract class Database implements AutoCloseable {
             }
             handles = openHandles();
         } catch (RocksDBException e) {
-            throw Faults.reopening(folder, e);
+            throw RocksDbFaults.reopening(folder, e);
         } finally {
             handlesLock.writeLock().unlock();
         }
@@ -182,7 +182,7 @@ abstract class Database implements AutoCloseable {
     private static void loadLibrary() {
         UnsatisfiedLinkError known = linkError;
         if (known != null) {
-            throw Faults.loading(known);
+            throw RocksDbFaults.loading(known);
         }
         try {
             NativeLibrary.load();
@@ -190,7 +190,7 @@ abstract class Database implements AutoCloseable {
             if (e instanceof UnsatisfiedLinkError error) {
                 linkError = error;
             }
-            throw Faults.loading(e);
+            throw RocksDbFaults.loading(e);
         }
     }
 

@@ -56,7 +56,7 @@ final class InProcessLock implements AutoCloseable {
             }
             return new InProcessLock(lock);
         } catch (OverlappingFileLockException e) {
-            throw Faults.alreadyOpen(folder, e);
+            throw RocksDbFaults.alreadyOpen(folder, e);
         } catch (IOException e) {
             throw new StoreException(
                     file + " cannot be locked: " + e.getMessage() + "; use a file system that supports file locks", e);

@@ -79,7 +79,7 @@ final class PrimaryDatabase extends Database {
     }
 
     private boolean mustFlushLog(RocksDBException failed) {
-        return syncFailed || !Faults.isBeforeSync(failed);
+        return syncFailed || !RocksDbFaults.isBeforeSync(failed);
     }
 
     private long openingBytes(boolean flushLog) {
@@ -126,11 +126,11 @@ final class PrimaryDatabase extends Database {
     }
 
     private void reopenAfter(RocksDBException failed, @Nullable RocksHandles stale) {
-        if (Faults.isDiskFull(failed)) {
+        if (RocksDbFaults.isDiskFull(failed)) {
             long freeBytes = folder().freeBytes();
             long neededBytes = openingBytes(mustFlushLog(failed));
             if (freeBytes < neededBytes) {
-                throw Faults.diskStillFull(folder(), freeBytes, neededBytes);
+                throw RocksDbFaults.diskStillFull(folder(), freeBytes, neededBytes);
             }
         }
         reopen(stale);
@@ -145,12 +145,12 @@ final class PrimaryDatabase extends Database {
                 handles.write(batch, sync);
                 return batch.getDataSize();
             } catch (RocksDBException e) {
-                if (Faults.isDamage(e)) {
+                if (RocksDbFaults.isDamage(e)) {
                     // A compaction has found the damage. RocksDB then refuses writes before it writes anything.
-                    throw Faults.damaged(folder(), e);
+                    throw RocksDbFaults.damaged(folder(), e);
                 }
                 failure = e;
-                throw Faults.writing(folder(), e);
+                throw RocksDbFaults.writing(folder(), e);
             }
         });
         MemtableLimit.written(bytes);

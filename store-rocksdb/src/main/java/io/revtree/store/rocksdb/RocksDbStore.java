@@ -176,7 +176,7 @@ final class RocksDbStore implements KvStore {
     public Stream<BlobId> scanBlobs() {
         database.refresh();
         database.prepareScan();
-        return StreamSupport.stream(new BlobScan(database), false);
+        return StreamSupport.stream(new RocksDbBlobScan(database), false);
     }
 
     @Override

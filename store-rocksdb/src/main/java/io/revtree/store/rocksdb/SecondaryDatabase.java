@@ -61,12 +61,12 @@ final class SecondaryDatabase extends Database {
 
     @Override
     void prepareWrite() {
-        throw Faults.readOnly(folder());
+        throw RocksDbFaults.readOnly(folder());
     }
 
     @Override
     void write(boolean sync, BatchFiller filler) {
-        throw Faults.readOnly(folder());
+        throw RocksDbFaults.readOnly(folder());
     }
 
     /** Does nothing, because only the writer can move data from memory to tables. */

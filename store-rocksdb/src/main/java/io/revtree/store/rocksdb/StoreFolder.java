@@ -91,7 +91,7 @@ record StoreFolder(Path path) {
         checkExists(path);
         folder.checkFormat();
         if (Files.notExists(path.resolve(DATABASE))) {
-            throw Faults.unfinished(folder, null);
+            throw RocksDbFaults.unfinished(folder, null);
         }
         return folder;
     }

@@ -9,7 +9,7 @@ import io.revtree.cli.command.Author;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.Output;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -110,7 +110,7 @@ public final class InitCommand extends StoreCommand {
         secrets.check();
         String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
-        FileDescriptorSet set = new SchemaFiles(protoc).read(files, includes);
+        FileDescriptorSet set = new SchemaSources(protoc).read(files, includes);
         Schema.Builder builder = Schema.builder(set, root).anyTypes(set);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);

@@ -26,8 +26,8 @@ import io.revtree.cli.folder.FileSchemas;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
-import io.revtree.cli.proto.SchemaFiles;
 import io.revtree.cli.proto.SchemaFolder;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
@@ -283,8 +283,8 @@ public final class SchemaCommand extends ServiceCommand {
         }
     }
 
-    private SchemaFiles schemaFiles() {
-        return new SchemaFiles(new Protoc(terminal().environment()));
+    private SchemaSources schemaFiles() {
+        return new SchemaSources(new Protoc(terminal().environment()));
     }
 
     private static void write(Path file, byte[] content) {

@@ -2,12 +2,12 @@ package io.revtree.internal.check.gate;
 
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.check.rules.TreeRules;
-import io.revtree.internal.check.rules.TreeState;
+import io.revtree.internal.check.rules.TypedTree;
 import io.revtree.internal.check.secrets.SecretRules;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.NodeRules;
 import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
@@ -64,7 +64,7 @@ public final class RuleBook implements SecretRules {
     }
 
     @Override
-    public List<NodeRules.Breach> breaches(BlobId schema, NodePlace place, byte[] own) {
+    public List<NodeRules.Breach> breaches(BlobId schema, LazyPath place, byte[] own) {
         TreeRules rules = of(schema);
         return rules == null ? List.of() : rules.breaches(place, own);
     }
@@ -73,10 +73,10 @@ public final class RuleBook implements SecretRules {
      * Returns a tree as the rules of a schema see it.
      *
      * @param stored a similar tree that is in the store
-     * @param line see {@link TreeState#line}
+     * @param line see {@link TypedTree#line}
      */
     public RuledState state(BlobId schema, Tree tree, Tree stored, String line) {
-        return new RuledState(of(schema), new TreeState(tree.seal().in(contexts.apply(schema), stored), line));
+        return new RuledState(of(schema), new TypedTree(tree.seal().in(contexts.apply(schema), stored), line));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class RuleBook implements SecretRules {
             return;
         }
         BlobId schemaBefore = commit.schemaBefore();
-        TreeState after = new TreeState(commit.after().in(rules.context(), stored.get()), commit.branch());
+        TypedTree after = new TypedTree(commit.after().in(rules.context(), stored.get()), commit.branch());
         if (schemaBefore == null) {
             // A tree may begin empty, also if its root has required fields.
             if (!commit.after().id().equals(commit.before().id())) {
@@ -115,7 +115,7 @@ public final class RuleBook implements SecretRules {
         } else {
             rules.checkAllBeyond(
                     earlier,
-                    () -> new TreeState(commit.before().in(earlier.context(), stored.get()), commit.branch()),
+                    () -> new TypedTree(commit.before().in(earlier.context(), stored.get()), commit.branch()),
                     after,
                     out::addLazily);
         }

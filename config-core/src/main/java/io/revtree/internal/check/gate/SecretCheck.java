@@ -11,8 +11,8 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.check.secrets.UnquotedSecrets;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.spi.NodeRules;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ public final class SecretCheck {
     private byte[] admitted(BlobId schemaBefore, NodePair pair, byte[] given) {
         EditSealer sealer = new EditSealer(secrets, sealing);
         // An old violation does not stop the marking of its field.
-        Map<NodePlace, Set<List<Object>>> broken = new HashMap<>(0);
+        Map<LazyPath, Set<List<Object>>> broken = new HashMap<>(0);
         byte[] own = sealer.sealPlain(
                 pair.place(),
                 pair.ownBefore(),

@@ -32,7 +32,7 @@ public final class Hooks {
 
     private final Duration limit;
     private final TimeLimit timeLimit;
-    private final ProxyPlaces proxies = new ProxyPlaces();
+    private final OpenProxies proxies = new OpenProxies();
     private final HookReports reports;
     private final AfterHookQueue afterHookQueue;
     private final SlowHookMonitor slowHookMonitor;
@@ -57,7 +57,7 @@ public final class Hooks {
     }
 
     /** Returns the open proxies. */
-    public ProxyPlaces proxies() {
+    public OpenProxies proxies() {
         return proxies;
     }
 

@@ -4,7 +4,7 @@ import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ContainerPath {
 
     /** A node, or one of its containers if the field is not null. */
-    record Location(NodePlace node, @Nullable ChildField container) {
+    record Location(LazyPath node, @Nullable ChildField container) {
 
         @Override
         public String toString() {
@@ -44,14 +44,14 @@ final class ContainerPath {
 
     /** Returns the container for a reference in a node; null if the path names no container with keys from there. */
     @Nullable
-    Location from(NodePlace node) {
-        NodePlace start = node;
+    Location from(LazyPath node) {
+        LazyPath start = node;
         while (isAbsolute && !start.isRoot()) {
             start = start.parent();
         }
         Location at = new Location(start, null);
         for (int i = 0; i < up; i++) {
-            NodePlace place = at.node();
+            LazyPath place = at.node();
             if (at.container() != null) {
                 at = new Location(place, null);
             } else if (place.isRoot()) {
@@ -115,7 +115,7 @@ final class ContainerPath {
         }
         List<ChildField> targets = new ArrayList<>();
         for (Kind kind : kinds) {
-            Location found = descend(new Location(NodePlace.root(kind.node()), kind.container()));
+            Location found = descend(new Location(LazyPath.root(kind.node()), kind.container()));
             if (found != null) {
                 targets.add(found.container());
             } else {

@@ -11,7 +11,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param other the node elsewhere that the message tells of; null for none
  */
 record Finding(
-        NodePlace place,
+        LazyPath place,
         Node node,
         FieldPath field,
         String rule,
         String message,
         List<FieldPath> judged,
-        @Nullable NodePlace other) {
+        @Nullable LazyPath other) {
 
     private static final int VALUE_CHARS_MAX = 200;
 
@@ -52,7 +52,7 @@ record Finding(
                 .filter(Objects::nonNull)
                 .map(child ->
                         ConfigPath.parse(place.toString()).field(child.name()).toString());
-        return Stream.concat(Stream.ofNullable(other).map(NodePlace::toString), counted)
+        return Stream.concat(Stream.ofNullable(other).map(LazyPath::toString), counted)
                 .toList();
     }
 

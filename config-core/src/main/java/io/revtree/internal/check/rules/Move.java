@@ -16,7 +16,7 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Move {
 
-    private final TreeState state;
+    private final TypedTree state;
     private final ValueTypes types;
 
     /** The new own fields of nodes, by their places before the move; the deepest come first. */
-    private final SortedMap<NodePlace, Message> edited = new TreeMap<>(Comparator.reverseOrder());
+    private final SortedMap<LazyPath, Message> edited = new TreeMap<>(Comparator.reverseOrder());
 
-    private Move(TreeState state) {
+    private Move(TypedTree state) {
         this.state = state;
         this.types = new ValueTypes(state.tree().context().rootType(), list -> null);
     }
@@ -50,9 +50,9 @@ public final class Move {
      * @param references null for a tree without rules
      * @throws InvalidPathException if the paths are not those of two children of one container with keys
      */
-    static Move plan(TreeState state, @Nullable References references, ConfigPath from, ConfigPath to) {
-        NodePlace source = NodePlace.of(state.tree(), state.tree().locate(from));
-        NodePlace target = NodePlace.of(state.tree(), to);
+    static Move plan(TypedTree state, @Nullable References references, ConfigPath from, ConfigPath to) {
+        LazyPath source = LazyPath.of(state.tree(), state.tree().locate(from));
+        LazyPath target = LazyPath.of(state.tree(), to);
         if (!source.hasKey()) {
             throw new InvalidPathException(from.toString(), "has no key, so it cannot be moved");
         }
@@ -80,10 +80,10 @@ public final class Move {
         return move;
     }
 
-    private void follow(NodePlace first, References references) {
-        Deque<NodePlace> moved = new ArrayDeque<>(List.of(first));
+    private void follow(LazyPath first, References references) {
+        Deque<LazyPath> moved = new ArrayDeque<>(List.of(first));
         while (!moved.isEmpty()) {
-            NodePlace place = moved.remove();
+            LazyPath place = moved.remove();
             String value = place.field().key().reference(Objects.requireNonNull(newKey(place)));
             references.referrers(state, place).forEach(referrer -> {
                 Key key = newKey(referrer.place());
@@ -104,7 +104,7 @@ public final class Move {
         }
     }
 
-    private void set(NodePlace place, FieldPath field, String text) {
+    private void set(LazyPath place, FieldPath field, String text) {
         Message own = Objects.requireNonNullElseGet(
                 edited.get(place), () -> node(place).message());
         NestedValue value = NestedValue.of(types, own).at(field);
@@ -120,16 +120,16 @@ public final class Move {
         }
     }
 
-    private Node node(NodePlace place) {
+    private Node node(LazyPath place) {
         return Objects.requireNonNull(place.in(state.tree()));
     }
 
-    private byte[] newOwn(NodePlace place) {
+    private byte[] newOwn(LazyPath place) {
         Message own = edited.get(place);
         return own == null ? node(place).own() : Canonical.encode(node(place).shape(), own.toByteArray());
     }
 
-    private @Nullable Key newKey(NodePlace place) {
+    private @Nullable Key newKey(LazyPath place) {
         return place.hasKey() && edited.containsKey(place)
                 ? place.field().key().keyOf(newOwn(place), place.toString())
                 : place.key();
@@ -151,8 +151,8 @@ public final class Move {
      */
     public Tree applyTo(Tree tree) {
         Node root = tree.root();
-        for (Map.Entry<NodePlace, Message> edit : edited.entrySet()) {
-            NodePlace place = edit.getKey();
+        for (Map.Entry<LazyPath, Message> edit : edited.entrySet()) {
+            LazyPath place = edit.getKey();
             root = place.changedIn(root, newKey(place), node -> node.withOwn(newOwn(place)));
         }
         return tree.withRoot(root);

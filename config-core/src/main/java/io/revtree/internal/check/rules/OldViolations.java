@@ -4,8 +4,8 @@ import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.util.collection.SipHash;
 import io.revtree.internal.util.memory.WorkMemory;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ final class OldViolations {
 
     /** Identifies a node by its path without positions. */
     static String inPlace(Finding finding) {
-        return finding.place().pattern(NodePlace::hasPosition);
+        return finding.place().pattern(LazyPath::hasPosition);
     }
 
     /**
@@ -53,14 +53,14 @@ final class OldViolations {
      * the node's content stands in for that key, without the fields that a move changes.
      */
     static String nodeIdentity(Finding finding, Tree other, MarkedFields references) {
-        NodePlace place = finding.place();
-        NodePlace top = place;
+        LazyPath place = finding.place();
+        LazyPath top = place;
         while (!top.isRoot() && top.parent().in(other) == null) {
             top = top.parent();
         }
-        NodePlace moved = top;
+        LazyPath moved = top;
         String path = moved.pattern(step -> false);
-        if (!moved.hasKey() || moved.in(other) != null || !path.equals(moved.pattern(NodePlace::hasPosition))) {
+        if (!moved.hasKey() || moved.in(other) != null || !path.equals(moved.pattern(LazyPath::hasPosition))) {
             return inPlace(finding);
         }
         Message.Builder own = finding.node().message().toBuilder();

@@ -9,10 +9,10 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.LazyStreams;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.tree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,7 +106,7 @@ final class References {
             return;
         }
         for (MarkedFields.Value value : fields.in(node)) {
-            NodePlace target = target(pair.place(), value);
+            LazyPath target = target(pair.place(), value);
             if (target == null || target.in(tree) == null) {
                 ContainerPath path = path(value.field().getFullName());
                 ContainerPath.Location container = path.from(pair.place());
@@ -123,12 +123,12 @@ final class References {
     }
 
     /** Reports the references to a node that a change removes, except for those that {@link #check} has seen. */
-    void checkRemoval(NodePair pair, Tree before, TreeState after, Consumer<Finding> out) {
+    void checkRemoval(NodePair pair, Tree before, TypedTree after, Consumer<Finding> out) {
         if (pair.after() != null || !isTarget(pair.place())) {
             return;
         }
         referrers(after, pair.place()).forEach(referrer -> {
-            NodePlace place = referrer.place();
+            LazyPath place = referrer.place();
             Node node = Objects.requireNonNull(place.in(after.tree()));
             if (fields.areKept(new NodePair(place, place.in(before), node))) {
                 String message = "refers to " + pair.place() + ", which would be removed; change this reference first";
@@ -138,16 +138,16 @@ final class References {
     }
 
     private static Finding finding(
-            NodePlace place, Node node, MarkedFields.Value value, String message, @Nullable NodePlace target) {
+            LazyPath place, Node node, MarkedFields.Value value, String message, @Nullable LazyPath target) {
         return new Finding(place, node, value.path(), RULE, message, List.of(value.path()), target);
     }
 
-    private boolean isTarget(NodePlace place) {
+    private boolean isTarget(LazyPath place) {
         return place.hasKey() && targets.contains(place.field());
     }
 
     /** Returns the references to one node, whether it exists or not. The stream is lazy. */
-    Stream<ValueIndex.Occurrence> referrers(TreeState state, NodePlace target) {
+    Stream<ValueIndex.Occurrence> referrers(TypedTree state, LazyPath target) {
         if (!isTarget(target)) {
             return Stream.empty();
         }
@@ -157,13 +157,13 @@ final class References {
     }
 
     /** Returns the references to a node, to the children of a container, and to all nodes below them. */
-    Stream<Reference> to(TreeState state, ConfigPath path) {
+    Stream<Reference> to(TypedTree state, ConfigPath path) {
         Tree tree = state.tree();
         ConfigPath spelled = tree.spelled(path);
         boolean isContainer = tree.isContainer(spelled);
-        NodePlace top = NodePlace.of(tree, isContainer ? spelled.above() : spelled);
+        LazyPath top = LazyPath.of(tree, isContainer ? spelled.above() : spelled);
         Node node = top.in(tree);
-        Stream<NodePlace> found;
+        Stream<LazyPath> found;
         if (node == null) {
             found = isContainer ? Stream.empty() : Stream.of(top);
         } else if (isContainer) {
@@ -178,14 +178,14 @@ final class References {
     }
 
     /** Returns the references in the own fields of a node; none if it does not exist. */
-    List<Reference> from(Tree tree, NodePlace place) {
+    List<Reference> from(Tree tree, LazyPath place) {
         return fields.in(place.in(tree)).stream()
                 .map(value -> reference(tree, place, value))
                 .toList();
     }
 
     /** Returns the path of the container for each field that a node can have, by the field's full name. */
-    SortedMap<String, String> containers(NodePlace place) {
+    SortedMap<String, String> containers(LazyPath place) {
         SortedMap<String, String> containers = new TreeMap<>();
         for (String field : fields.namesIn(place.type(), true)) {
             ContainerPath.Location container = path(field).from(place);
@@ -196,7 +196,7 @@ final class References {
         return containers;
     }
 
-    private Reference reference(Tree tree, NodePlace place, MarkedFields.Value value) {
+    private Reference reference(Tree tree, LazyPath place, MarkedFields.Value value) {
         Node node = Objects.requireNonNull(place.in(tree));
         String target = term(place, value);
         if (target == null) {
@@ -209,13 +209,13 @@ final class References {
                 target);
     }
 
-    private @Nullable String term(NodePlace place, MarkedFields.Value value) {
-        NodePlace target = target(place, value);
+    private @Nullable String term(LazyPath place, MarkedFields.Value value) {
+        LazyPath target = target(place, value);
         return target == null ? null : target.toString();
     }
 
     /** Returns the place that a value names; null if no node can have it. */
-    private @Nullable NodePlace target(NodePlace place, MarkedFields.Value value) {
+    private @Nullable LazyPath target(LazyPath place, MarkedFields.Value value) {
         ContainerPath.Location at = path(value.field().getFullName()).from(place);
         ChildField container = at == null ? null : at.container();
         if (at == null || container == null) {

@@ -3,7 +3,7 @@ package io.revtree.internal.check.rules;
 import io.revtree.ConfigPath;
 import io.revtree.Reference;
 import io.revtree.Violations;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rules null for a tree without rules, which has neither violations nor references
  */
-public record RuledState(@Nullable TreeRules rules, TreeState state) {
+public record RuledState(@Nullable TreeRules rules, TypedTree state) {
 
     /** Reports all violations, in path order. */
     public void check(Violations out) {
@@ -32,13 +32,13 @@ public record RuledState(@Nullable TreeRules rules, TreeState state) {
 
     /** Returns the references in the own fields of a node; none if it does not exist. */
     public List<Reference> referencesFrom(ConfigPath path) {
-        NodePlace place = NodePlace.of(state.tree(), path);
+        LazyPath place = LazyPath.of(state.tree(), path);
         return rules == null ? List.of() : rules.references().from(state.tree(), place);
     }
 
     /** Returns the path of the container for each reference that a node can have, by the full name of its field. */
     public SortedMap<String, String> referredContainers(ConfigPath path) {
-        NodePlace place = NodePlace.of(state.tree(), path);
+        LazyPath place = LazyPath.of(state.tree(), path);
         return rules == null ? Collections.emptySortedMap() : rules.references().containers(place);
     }
 

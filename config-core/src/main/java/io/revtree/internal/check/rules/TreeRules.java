@@ -6,8 +6,8 @@ import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.spi.NodeRules;
@@ -100,12 +100,12 @@ public final class TreeRules {
     }
 
     /** Returns the rules on values that own fields break at a place, as if the node had no children. */
-    public List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
+    public List<NodeRules.Breach> breaches(LazyPath place, byte[] own) {
         return compiled().values().breaches(place, own);
     }
 
     /** Reports all violations of a tree, in path order. */
-    public void checkAll(TreeState state, Report out) {
+    public void checkAll(TypedTree state, Report out) {
         findAll(state, found -> report(found, out));
     }
 
@@ -114,7 +114,7 @@ public final class TreeRules {
      *
      * @param before supplies the predecessor, with the types of its rules
      */
-    public void checkAllBeyond(TreeRules earlier, Supplier<TreeState> before, TreeState after, Report out) {
+    public void checkAllBeyond(TreeRules earlier, Supplier<TypedTree> before, TypedTree after, Report out) {
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
             earlier.findAll(before.get(), found -> all.add(found, earlier.types, OldViolations.inPlace(found)));
@@ -128,7 +128,7 @@ public final class TreeRules {
     }
 
     /** Reports the violations that a change adds. The cost follows the change. */
-    public void checkChange(Tree before, TreeState after, Report out) {
+    public void checkChange(Tree before, TypedTree after, Report out) {
         // 1. Find the changed nodes, and bring the indexes that are in use up to the new state.
         Consumer<Consumer<NodePair>> changes = changes(before, after.tree());
         references.index().follow(before, after, changes);
@@ -136,7 +136,7 @@ public final class TreeRules {
         // 2. The same checks, run backwards, find the old violations. A valid change never needs them.
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
-            TreeState earlier = new TreeState(before, after.line() + ValueIndex.EARLIER);
+            TypedTree earlier = new TypedTree(before, after.line() + ValueIndex.EARLIER);
             AtomicLong stepsBack = ValueRules.spareSteps();
             changes.accept(pair -> find(
                     pair.reversed(),
@@ -175,11 +175,11 @@ public final class TreeRules {
         return OldViolations.nodeIdentity(found, other, references.fields());
     }
 
-    private void findAll(TreeState state, Consumer<Finding> out) {
+    private void findAll(TypedTree state, Consumer<Finding> out) {
         compiled().walk().between(null, state.tree(), pair -> find(pair, state, ValueRules.spareSteps(), out));
     }
 
-    private void find(NodePair pair, TreeState state, AtomicLong spareSteps, Consumer<Finding> out) {
+    private void find(NodePair pair, TypedTree state, AtomicLong spareSteps, Consumer<Finding> out) {
         compiled().values().check(pair, spareSteps, out);
         references.check(pair, state.tree(), out);
         unique.check(pair, state, out);

@@ -3,9 +3,9 @@ package io.revtree.internal.check.rules;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.tree.walk.NodeWalk;
 import java.util.Collection;
 import java.util.HashSet;
@@ -62,12 +62,12 @@ final class UniqueValues {
     }
 
     /** Checks the values in the later state of a node, unless they are those of the earlier one. */
-    void check(NodePair pair, TreeState state, Consumer<Finding> out) {
+    void check(NodePair pair, TypedTree state, Consumer<Finding> out) {
         Node node = pair.after();
         if (node == null || fields.areKept(pair)) {
             return;
         }
-        NodePlace member = pair.place().member();
+        LazyPath member = pair.place().member();
         List<MarkedFields.Value> values = fields.in(node);
         if (member == null || values.isEmpty()) {
             return;
@@ -93,8 +93,8 @@ final class UniqueValues {
         }
     }
 
-    private static @Nullable String term(NodePlace place, MarkedFields.Value value) {
-        NodePlace member = place.member();
+    private static @Nullable String term(LazyPath place, MarkedFields.Value value) {
+        LazyPath member = place.member();
         return member == null
                 ? null
                 : member.parent().pathOf(member.field()) + '\n' + value.field().getFullName() + '\n' + value.text();

@@ -4,10 +4,10 @@ import io.revtree.CorruptObjectException;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.LazyStreams;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.internal.util.collection.EditOwner;
 import io.revtree.internal.util.collection.PersistentSortedMap;
@@ -45,13 +45,13 @@ final class ValueIndex {
 
         /** Returns the term; null for a value that is never searched. */
         @Nullable
-        String of(NodePlace place, MarkedFields.Value value);
+        String of(LazyPath place, MarkedFields.Value value);
     }
 
     /** A value with the node that has it. */
-    record Occurrence(NodePlace place, MarkedFields.Value value) {}
+    record Occurrence(LazyPath place, MarkedFields.Value value) {}
 
-    private record Entry(long hash, NodePlace place) implements Comparable<Entry> {
+    private record Entry(long hash, LazyPath place) implements Comparable<Entry> {
 
         @Override
         public int compareTo(Entry other) {
@@ -62,11 +62,11 @@ final class ValueIndex {
     private final MarkedFields fields;
     private final Terms terms;
     private final NodeWalk walk;
-    private final NodePlace first;
+    private final LazyPath first;
     private final long seed = ThreadLocalRandom.current().nextLong();
     private final Object building = new Object();
 
-    /** The newest state of each {@link TreeState#line}. */
+    /** The newest state of each {@link TypedTree#line}. */
     private final Map<String, State> states = new LinkedHashMap<>(STATES_MAX, 0.75f, true);
 
     private volatile @Nullable State newest;
@@ -75,11 +75,11 @@ final class ValueIndex {
         this.fields = fields;
         this.terms = terms;
         this.walk = new NodeWalk(root, fields::canBeIn);
-        this.first = NodePlace.root(root);
+        this.first = LazyPath.root(root);
     }
 
     /** Returns the index of a tree. */
-    State of(TreeState wanted) {
+    State of(TypedTree wanted) {
         if (newest == null) {
             synchronized (building) { // one reading of all nodes is enough for several threads
                 if (newest == null) {
@@ -100,9 +100,9 @@ final class ValueIndex {
     }
 
     /** Keeps an index that is in use up with a change, so that no later commit pays for this one. */
-    void follow(Tree before, TreeState after, Consumer<Consumer<NodePair>> changes) {
+    void follow(Tree before, TypedTree after, Consumer<Consumer<NodePair>> changes) {
         if (newest != null) {
-            State known = of(new TreeState(before, after.line()));
+            State known = of(new TypedTree(before, after.line()));
             kept(after.line() + EARLIER, known); // the next commit starts here if this one does not land
             kept(after.line(), known.changed(after.tree(), changes));
         }
@@ -113,7 +113,7 @@ final class ValueIndex {
                 .changed(tree, pairs -> walk.between(null, tree, pairs));
     }
 
-    private synchronized State nearest(TreeState wanted) {
+    private synchronized State nearest(TypedTree wanted) {
         State own = states.get(wanted.line());
         if (own != null && own.describes(wanted.tree())) {
             return own;
@@ -160,7 +160,7 @@ final class ValueIndex {
         }
 
         /** Returns the nodes that may have a value with a term, without reading them. The stream is lazy. */
-        Stream<NodePlace> candidates(String term) {
+        Stream<LazyPath> candidates(String term) {
             long hash = hash(term);
             Iterator<Map.Entry<Entry, Boolean>> from = entries.ascendingFrom(new Entry(hash, first));
             return LazyStreams.of(from)
@@ -170,7 +170,7 @@ final class ValueIndex {
         }
 
         /** Returns the values with a term in one of the candidates. */
-        Stream<Occurrence> occurrences(NodePlace place, String term) {
+        Stream<Occurrence> occurrences(LazyPath place, String term) {
             return fields.in(place.in(tree)).stream()
                     .filter(value -> term.equals(terms.of(place, value)))
                     .map(value -> new Occurrence(place, value));
@@ -213,7 +213,7 @@ final class ValueIndex {
             entries = entries.put(entry, true, owner);
         }
 
-        private void each(NodePlace place, @Nullable Node node, Consumer<Entry> action) {
+        private void each(LazyPath place, @Nullable Node node, Consumer<Entry> action) {
             for (MarkedFields.Value value : fields.in(node)) {
                 String term = terms.of(place, value);
                 if (term != null) {

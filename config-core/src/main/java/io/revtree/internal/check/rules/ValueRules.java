@@ -6,8 +6,8 @@ import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.spi.NodeRules;
 import io.revtree.spi.RuleCompiler;
 import java.util.List;
@@ -71,7 +71,7 @@ final class ValueRules {
     }
 
     /** Returns the rules that own fields break at a place, as if the node had no children. */
-    List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
+    List<NodeRules.Breach> breaches(LazyPath place, byte[] own) {
         NodeRules rules = byType.get(place.type().fullName());
         return rules == null || isIgnored(place)
                 ? List.of()
@@ -89,7 +89,7 @@ final class ValueRules {
         return true;
     }
 
-    private boolean isIgnored(NodePlace place) {
+    private boolean isIgnored(LazyPath place) {
         if (place.isRoot()) {
             return false;
         }

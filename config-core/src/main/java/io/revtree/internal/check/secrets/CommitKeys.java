@@ -4,7 +4,7 @@ import io.revtree.Keyring;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public record CommitKeys(@Nullable Keyring keyring, List<NodeSet> limits) {
                         set -> set == NodeSet.NONE || !state(set, value.place()).has());
     }
 
-    private static SetState state(NodeSet set, NodePlace place) {
+    private static SetState state(NodeSet set, LazyPath place) {
         if (place.isRoot()) {
             return set.root(place.type());
         }

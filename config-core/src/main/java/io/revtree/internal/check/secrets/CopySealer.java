@@ -8,7 +8,7 @@ import io.revtree.SecretException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public final class CopySealer implements ReadHooks {
     @Override
     public Message seen(Message own, NodeType type, @Nullable ChildField child, Supplier<ConfigPath> path) {
         byte[] old = own.toByteArray();
-        byte[] sealed = secrets.replaced(NodePlace.of(root, path.get()), old, this::sealed);
+        byte[] sealed = secrets.replaced(LazyPath.of(root, path.get()), old, this::sealed);
         return sealed == old ? own : type.parse(sealed);
     }
 

@@ -10,7 +10,7 @@ import io.revtree.Violation;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,8 +40,8 @@ public record DriverSecrets(
                 ? new Revealer(secrets, root, keyring, this::spoiled, revealed).seen(own, type, child, path)
                 : own;
         byte[] bytes = node.toByteArray();
-        NodePlace place = new String(bytes, StandardCharsets.ISO_8859_1).contains(SealedText.PREFIX)
-                ? NodePlace.of(root, path.get()).typedBy(secrets.schema().root())
+        LazyPath place = new String(bytes, StandardCharsets.ISO_8859_1).contains(SealedText.PREFIX)
+                ? LazyPath.of(root, path.get()).typedBy(secrets.schema().root())
                 : null;
         return place == null
                 ? node

@@ -7,8 +7,8 @@ import io.revtree.SealedText;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.spi.NodeRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -35,7 +35,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     @Override
     public byte[] admit(NodeType root, ConfigPath path, byte[] stored, byte[] given) {
-        NodePlace place = NodePlace.of(root, path);
+        LazyPath place = LazyPath.of(root, path);
         byte[] own = secrets.replaced(place, given, EditSealer::trimmed);
         List<SecretValue> retired = secrets.in(place, own).stream()
                 .filter(value -> value.state(secrets.keyId()) == SecretValue.State.RETIRED)
@@ -53,7 +53,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
                 after, secrets.changes(before, after), (pair, own) -> sealPlain(pair.place(), pair.ownBefore(), own));
     }
 
-    byte[] sealPlain(NodePlace place, byte[] stored, byte[] own) {
+    byte[] sealPlain(LazyPath place, byte[] stored, byte[] own) {
         return sealPlain(place, stored, own, (value, breach) -> false);
     }
 
@@ -74,7 +74,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
      * @param isExcused tells the broken rules that do not count for a plain value
      */
     public byte[] sealPlain(
-            NodePlace place, byte[] stored, byte[] own, BiPredicate<SecretValue, NodeRules.Breach> isExcused) {
+            LazyPath place, byte[] stored, byte[] own, BiPredicate<SecretValue, NodeRules.Breach> isExcused) {
         List<SecretValue> values = secrets.in(place, own);
         List<SecretValue> plain =
                 values.stream().filter(value -> !value.isSealed()).toList();
@@ -99,7 +99,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     /** Returns the stored texts that plain values replace, by their contexts and values, as far as the commit can reveal them. */
     private Map<ByteString, Deque<ByteString>> replacedTexts(
-            NodePlace place, byte[] stored, List<SecretValue> values, List<SecretValue> plain) {
+            LazyPath place, byte[] stored, List<SecretValue> values, List<SecretValue> plain) {
         Set<ByteString> contexts = plain.stream().map(SecretValue::context).collect(Collectors.toSet());
         Set<ByteString> staying = bytesOf(values);
         Map<ByteString, Deque<ByteString>> texts = new HashMap<>();
@@ -117,7 +117,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     /** Keeps for the gate the rules that only the plain values break. The gate finds all other violations itself. */
     private void noteBreaches(
-            NodePlace place,
+            LazyPath place,
             byte[] plain,
             byte[] sealed,
             Map<List<String>, Sealed> texts,
@@ -154,7 +154,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
     }
 
     /** Returns own fields in which the texts that a predicate selects have the key of the schema, as far as they can be revealed. */
-    public byte[] sealAgain(NodePlace place, byte[] own, Predicate<SecretValue> isSelected) {
+    public byte[] sealAgain(LazyPath place, byte[] own, Predicate<SecretValue> isSelected) {
         return secrets.replaced(place, own, value -> {
             ByteString text = isSelected.test(value) ? sealing.sealAgain(secrets, value, value) : null;
             return text == null ? value.bytes() : text;

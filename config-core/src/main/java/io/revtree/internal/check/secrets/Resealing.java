@@ -1,8 +1,8 @@
 package io.revtree.internal.check.secrets;
 
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
 public record Resealing(TreeSecrets secrets, Tree before, Tree after) {
 
     /** Passes on the old and the new form of each secret in a node, and in its containers without keys. */
-    void forEachAt(NodePlace node, BiConsumer<SecretValue, SecretValue> forms) {
-        NodePlace place = node.typedBy(secrets.context().rootType());
+    void forEachAt(LazyPath node, BiConsumer<SecretValue, SecretValue> forms) {
+        LazyPath place = node.typedBy(secrets.context().rootType());
         if (place == null) {
             return;
         }

@@ -9,7 +9,7 @@ import io.revtree.Violation;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public final class Revealer implements ReadHooks {
     @Override
     public Message seen(Message own, NodeType type, @Nullable ChildField child, Supplier<ConfigPath> path) {
         byte[] sealed = own.toByteArray();
-        byte[] plain = secrets.replaced(NodePlace.of(root, path.get()), sealed, this::revealed);
+        byte[] plain = secrets.replaced(LazyPath.of(root, path.get()), sealed, this::revealed);
         return plain == sealed ? own : type.parse(plain);
     }
 

@@ -5,7 +5,7 @@ import io.revtree.Keyring;
 import io.revtree.SealedText;
 import io.revtree.Violation;
 import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.NodeRules;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,7 +151,7 @@ public final class Sealing {
     }
 
     /** Returns the place of a secret that this commit has sealed; null if there is none. */
-    public synchronized @Nullable NodePlace somePlace() {
+    public synchronized @Nullable LazyPath somePlace() {
         return memory == null
                 ? null
                 : memory.byText.values().stream()

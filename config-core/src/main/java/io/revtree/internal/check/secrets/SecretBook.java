@@ -10,8 +10,8 @@ import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.node.TreeDiff;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class SecretBook {
         if (node == null || secrets == null) {
             return node == null ? null : node.message();
         }
-        NodePlace place = NodePlace.of(tree.context().rootType(), path);
+        LazyPath place = LazyPath.of(tree.context().rootType(), path);
         return node.type().parse(secrets.replaced(place, node.own(), SecretBook::hidden));
     }
 

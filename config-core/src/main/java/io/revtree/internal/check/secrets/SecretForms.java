@@ -2,7 +2,7 @@ package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ final class SecretForms {
     private final CommitKeys keys;
     private final Supplier<List<Resealing>> history;
     private @Nullable List<Resealing> resealings;
-    private final Set<NodePlace> searched = new HashSet<>();
+    private final Set<LazyPath> searched = new HashSet<>();
 
     /** Disjoint sets of the forms of one value: each form, with its context, leads to the next one on the way to the best. */
     private final Map<ByteString, SecretValue> better = new HashMap<>();
@@ -83,7 +83,7 @@ final class SecretForms {
         if (resealings == null) {
             resealings = history.get();
         }
-        NodePlace node = TreeSecrets.withoutPositions(value.place());
+        LazyPath node = TreeSecrets.withoutPositions(value.place());
         if (searched.add(node)) {
             for (Resealing each : resealings) {
                 try {

@@ -9,8 +9,8 @@ import io.revtree.internal.tree.merge.MergeSettings;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.merge.ThreeWayMerge.Merged;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ public record SecretMerge(
         List<Tree> sides = new ArrayList<>(
                 List.of(ours, theirs.in(ours.context(), bases.get(0)).seal()));
         bases.forEach(base -> sides.add(base.in(ours.context())));
-        Map<NodePlace, Boolean> places = places(ours, byBytes.conflicts());
+        Map<LazyPath, Boolean> places = places(ours, byBytes.conflicts());
         List<List<NodePair>> nodes = new ArrayList<>();
         for (Tree side : sides) {
             nodes.add(secrets.nodesAt(side, places));
@@ -100,11 +100,11 @@ public record SecretMerge(
     }
 
     /** Returns the nodes of conflicts, each with whether all below it takes part. Positions differ between the sides. */
-    private static Map<NodePlace, Boolean> places(Tree ours, List<Conflict> conflicts) {
-        Map<NodePlace, Boolean> places = new LinkedHashMap<>();
+    private static Map<LazyPath, Boolean> places(Tree ours, List<Conflict> conflicts) {
+        Map<LazyPath, Boolean> places = new LinkedHashMap<>();
         for (Conflict conflict : conflicts) {
-            NodePlace place = NodePlace.of(ours.context().rootType(), ConfigPath.parse(conflict.path()));
-            NodePlace top = TreeSecrets.withoutPositions(place);
+            LazyPath place = LazyPath.of(ours.context().rootType(), ConfigPath.parse(conflict.path()));
+            LazyPath top = TreeSecrets.withoutPositions(place);
             places.merge(top, top.equals(place) && conflict.field().isEmpty(), Boolean::logicalOr);
         }
         return places;

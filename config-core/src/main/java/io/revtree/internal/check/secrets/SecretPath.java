@@ -3,7 +3,7 @@ package io.revtree.internal.check.secrets;
 import com.google.protobuf.ByteString;
 import io.revtree.FieldPath;
 import io.revtree.internal.proto.wire.ByteWriter;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -57,14 +57,14 @@ record SecretPath(@Nullable SecretPath above, FieldPath.@Nullable Step shown, in
         return new FieldPath(List.copyOf(steps));
     }
 
-    ByteString context(NodePlace node) {
+    ByteString context(LazyPath node) {
         ByteWriter out = new ByteWriter().string(VERSION);
         write(node, out);
         write(out);
         return ByteString.copyFrom(out.array(), 0, out.size());
     }
 
-    private static void write(NodePlace node, ByteWriter out) {
+    private static void write(LazyPath node, ByteWriter out) {
         if (!node.isRoot()) {
             write(node.parent(), out);
             out.u8(FIELD).uvarint(node.field().number());

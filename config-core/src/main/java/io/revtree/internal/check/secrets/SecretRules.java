@@ -1,6 +1,6 @@
 package io.revtree.internal.check.secrets;
 
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.NodeRules;
 import io.revtree.store.BlobId;
 import java.util.List;
@@ -10,5 +10,5 @@ import java.util.List;
 public interface SecretRules {
 
     /** Returns the rules of a schema that own fields break at a place; none if it has no rules. */
-    List<NodeRules.Breach> breaches(BlobId schema, NodePlace place, byte[] own);
+    List<NodeRules.Breach> breaches(BlobId schema, LazyPath place, byte[] own);
 }

@@ -11,7 +11,7 @@ import io.revtree.internal.check.secrets.SecretValue.Kind;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.proto.wire.WireCursor;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class SecretScan {
     private static final int CONTEXT_BYTES_MAX = 32 << 20;
 
     private final TreeSecrets secrets;
-    private final NodePlace place;
+    private final LazyPath place;
     private final byte[] own;
     private final Function<SecretValue, ByteString> change;
     private @Nullable List<SecretValue> unquoted;
@@ -57,7 +57,7 @@ final class SecretScan {
     }
 
     /** @param place the node, by the types of the schema that has the secrets */
-    SecretScan(TreeSecrets secrets, NodePlace place, byte[] own, Function<SecretValue, ByteString> change) {
+    SecretScan(TreeSecrets secrets, LazyPath place, byte[] own, Function<SecretValue, ByteString> change) {
         this.secrets = secrets;
         this.place = place;
         this.own = own;
@@ -93,7 +93,7 @@ final class SecretScan {
                 && (field.getType() == FieldDescriptor.Type.DOUBLE || field.getType() == FieldDescriptor.Type.BOOL)) {
             ByteString bytes = ByteString.copyFrom(own, cursor.start(), cursor.end() - cursor.start());
             unquoted.add(new SecretValue(
-                    place, path.fieldPath(), counted(path.context(NodePlace.root(place.type()))), Kind.BYTES, bytes));
+                    place, path.fieldPath(), counted(path.context(LazyPath.root(place.type()))), Kind.BYTES, bytes));
         }
     }
 

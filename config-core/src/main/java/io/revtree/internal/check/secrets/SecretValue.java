@@ -5,7 +5,7 @@ import io.revtree.FieldPath;
 import io.revtree.Keyring;
 import io.revtree.SealedText;
 import io.revtree.Violation;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.SecretCipher;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param context the place without positions, to which a sealed text is bound
  * @param bytes the value: plain, or a sealed text
  */
-public record SecretValue(NodePlace place, FieldPath field, ByteString context, Kind kind, ByteString bytes) {
+public record SecretValue(LazyPath place, FieldPath field, ByteString context, Kind kind, ByteString bytes) {
 
     /** The rule of a violation by a sealed text. */
     private static final String RULE = "secret";

@@ -17,7 +17,7 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +38,7 @@ public final class SingleSecret {
      */
     public static String seal(
             @Nullable TreeSecrets secrets, Tree tree, ConfigPath path, FieldPath field, ByteString plain) {
-        NodePlace place = NodePlace.of(tree, path);
+        LazyPath place = LazyPath.of(tree, path);
         NodeType root = tree.context().rootType();
         Node stored = place.in(tree);
         Message own = stored == null ? place.type().defaultInstance() : stored.message();
@@ -82,7 +82,7 @@ public final class SingleSecret {
     }
 
     /** Returns the plain secrets of the node when the target holds a text. */
-    private static List<SecretValue> plainIn(TreeSecrets secrets, NodePlace place, NestedValue target) {
+    private static List<SecretValue> plainIn(TreeSecrets secrets, LazyPath place, NestedValue target) {
         FieldDescriptor field = target.field();
         if (field == null || target.isWholeList()) {
             return List.of();

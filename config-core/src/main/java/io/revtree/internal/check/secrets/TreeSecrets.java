@@ -10,9 +10,9 @@ import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.spi.NodeRules;
@@ -109,9 +109,9 @@ public final class TreeSecrets {
     }
 
     /** Returns the nodes at some places of a tree, with their children without keys, or for true with all below them. */
-    List<NodePair> nodesAt(Tree tree, Map<NodePlace, Boolean> places) {
+    List<NodePair> nodesAt(Tree tree, Map<LazyPath, Boolean> places) {
         NodeWalk search = walkOf(tree);
-        Map<NodePlace, NodePair> nodes = new LinkedHashMap<>();
+        Map<LazyPath, NodePair> nodes = new LinkedHashMap<>();
         places.forEach((place, isWhole) -> {
             Node node = place.in(tree);
             if (node != null) {
@@ -128,21 +128,21 @@ public final class TreeSecrets {
     }
 
     /** Returns the nearest node at or above a place whose path has no position, and so means the same node in all trees. */
-    static NodePlace withoutPositions(NodePlace place) {
-        NodePlace top = place;
-        for (NodePlace above = place; !above.isRoot(); above = above.parent()) {
+    static LazyPath withoutPositions(LazyPath place) {
+        LazyPath top = place;
+        for (LazyPath above = place; !above.isRoot(); above = above.parent()) {
             top = above.hasPosition() ? above.parent() : top;
         }
         return top;
     }
 
     /** Returns the secrets in the own fields of a node; none for null. */
-    public List<SecretValue> in(NodePlace place, @Nullable Node node) {
+    public List<SecretValue> in(LazyPath place, @Nullable Node node) {
         return node == null ? List.of() : in(place, node.own());
     }
 
     /** Returns the secrets in encoded own fields. */
-    public List<SecretValue> in(NodePlace place, byte[] own) {
+    public List<SecretValue> in(LazyPath place, byte[] own) {
         List<SecretValue> values = new ArrayList<>(1);
         byte[] unused = replaced(place, own, value -> {
             values.add(value);
@@ -152,16 +152,16 @@ public final class TreeSecrets {
     }
 
     /** Returns the values in the own fields of a node that {@link UnquotedSecrets} is about; none for null. */
-    List<SecretValue> unquotedIn(NodePlace place, @Nullable Node node) {
-        NodePlace typed = place.typedBy(schema.root());
+    List<SecretValue> unquotedIn(LazyPath place, @Nullable Node node) {
+        LazyPath typed = place.typedBy(schema.root());
         return node == null || typed == null
                 ? List.of()
                 : new SecretScan(this, typed, node.own(), SecretValue::bytes).unquoted();
     }
 
     /** Returns own fields with other values for their secrets; the same array if none differs. */
-    byte[] replaced(NodePlace place, byte[] own, Function<SecretValue, ByteString> change) {
-        NodePlace typed = place.typedBy(schema.root());
+    byte[] replaced(LazyPath place, byte[] own, Function<SecretValue, ByteString> change) {
+        LazyPath typed = place.typedBy(schema.root());
         return typed == null || !marked.canBeIn(typed.type()) ? own : new SecretScan(this, typed, own, change).result();
     }
 
@@ -193,12 +193,12 @@ public final class TreeSecrets {
     }
 
     /** Returns the rules that own fields break at a place, which has the types of the schema. */
-    List<NodeRules.Breach> breaches(NodePlace place, byte[] own) {
+    List<NodeRules.Breach> breaches(LazyPath place, byte[] own) {
         return breaches(id, place, own);
     }
 
     /** Returns the rules of another schema that own fields break. */
-    public List<NodeRules.Breach> breaches(BlobId other, NodePlace place, byte[] own) {
+    public List<NodeRules.Breach> breaches(BlobId other, LazyPath place, byte[] own) {
         return rules.breaches(other, place, own);
     }
 

@@ -2,8 +2,8 @@ package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class UnquotedSecrets {
 
     private static void addAll(TreeSecrets marks, Tree tree, List<NodePair> places, Set<ByteString> values) {
         for (NodePair pair : places) {
-            NodePlace place = pair.place().typedBy(tree.context().rootType());
+            LazyPath place = pair.place().typedBy(tree.context().rootType());
             if (place != null) {
                 marks.unquotedIn(place, place.in(tree)).forEach(value -> values.add(value.withContext()));
             }

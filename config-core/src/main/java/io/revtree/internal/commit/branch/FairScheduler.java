@@ -205,7 +205,7 @@ final class FairScheduler {
     private final class Membership {
 
         private final Thread thread = SystemCalls.daemon(this::run, "revtree-writers-" + branch);
-        private final Handover handover = new Handover(repository.reader(), repository.commits());
+        private final TurnReadAhead handover = new TurnReadAhead(repository.reader(), repository.commits());
 
         /** A writer that waited for one turn for its whole timeout would never get past a dead one. */
         private final WriterQueue queue = new WriterQueue(

@@ -59,7 +59,7 @@ public final class Repository {
     private static final long BLOB_BYTES_NEEDED = Envelope.PART_BYTES + 16 * 1024;
 
     private final TreeStore store;
-    private final Settings settings;
+    private final TreeSettings settings;
     private final TreeContext context;
     private final TreeContexts contexts;
     private final HistoryCutsRef cutsRef;
@@ -85,7 +85,7 @@ public final class Repository {
      */
     Repository(
             TreeStore store,
-            Settings settings,
+            TreeSettings settings,
             StoreMeta meta,
             ObjectReader reader,
             TreeSchema schema,
@@ -403,7 +403,7 @@ public final class Repository {
         return commits;
     }
 
-    public Settings settings() {
+    public TreeSettings settings() {
         return settings;
     }
 

@@ -67,11 +67,11 @@ public final class TreeOpener {
 
     private final KvStore store;
     private final StoreLimits limits;
-    private final Settings settings;
+    private final TreeSettings settings;
     private final ObjectReader reader;
 
     /** Prepares to open or create the tree of a store. */
-    public TreeOpener(KvStore store, Settings settings) {
+    public TreeOpener(KvStore store, TreeSettings settings) {
         ProtobufVersion.check();
         this.store = settings.observer().isEmpty() ? store : new ObservedStore(store, settings.observer());
         this.limits = store.limits();

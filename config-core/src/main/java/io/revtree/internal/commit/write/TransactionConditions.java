@@ -12,7 +12,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.Projection;
 import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class TransactionConditions {
      */
     public List<Conflict> conflicts(CommitObject base, Tree began, CommitObject newest, Tree now, Tree made) {
         List<Conflict> conflicts = new ArrayList<>();
-        NodePlace sealed = newest.schema().equals(base.schema()) ? null : sealing.somePlace();
+        LazyPath sealed = newest.schema().equals(base.schema()) ? null : sealing.somePlace();
         if (sealed != null && !repository.secrets().sealsAlike(schemaAfter(base), schemaAfter(newest))) {
             conflicts.add(new Conflict(sealed.toString(), "", null, null, null));
         }

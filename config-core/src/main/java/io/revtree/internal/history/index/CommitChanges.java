@@ -3,7 +3,7 @@ package io.revtree.internal.history.index;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.ChangedPlaces;
+import io.revtree.internal.tree.node.ChangedPathHashes;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.store.BlobId;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The places that each commit of a smallest span changed.
  *
  * @param commits the ids of the commits, newest first, and that of the parent of the last one
- * @param places the {@link ChangedPlaces} of each commit
+ * @param places the {@link ChangedPathHashes} of each commit
  */
 record CommitChanges(List<BlobId> commits, List<int[]> places) {
 
@@ -76,11 +76,12 @@ record CommitChanges(List<BlobId> commits, List<int[]> places) {
         try {
             return between(context, parent, commit);
         } catch (CorruptObjectException damage) {
-            return new int[] {ChangedPlaces.EVERYTHING};
+            return new int[] {ChangedPathHashes.EVERYTHING};
         }
     }
 
     private static int[] between(TreeContext context, CommitObject parent, CommitObject commit) {
-        return ChangedPlaces.between(Tree.load(context, parent.root(), null), Tree.load(context, commit.root(), null));
+        return ChangedPathHashes.between(
+                Tree.load(context, parent.root(), null), Tree.load(context, commit.root(), null));
     }
 }

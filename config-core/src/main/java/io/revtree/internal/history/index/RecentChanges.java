@@ -2,7 +2,7 @@ package io.revtree.internal.history.index;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.Draft;
-import io.revtree.internal.tree.node.ChangedPlaces;
+import io.revtree.internal.tree.node.ChangedPathHashes;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;
@@ -22,7 +22,7 @@ final class RecentChanges {
      * The change of one commit.
      *
      * @param parent the id of its first parent
-     * @param places its {@link ChangedPlaces}
+     * @param places its {@link ChangedPathHashes}
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Change(BlobId parent, int[] places) {}
@@ -47,7 +47,7 @@ final class RecentChanges {
     private int @Nullable [] placesInMemory(Tree before, Tree after) {
         try {
             return before.context() == after.context()
-                    ? reader.inMemory(after, tree -> ChangedPlaces.between(before, tree))
+                    ? reader.inMemory(after, tree -> ChangedPathHashes.between(before, tree))
                     : null;
         } catch (CorruptObjectException damage) {
             return null;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.revtree.CorruptObjectException;
 import io.revtree.index.IndexProtos;
-import io.revtree.internal.tree.node.ChangedPlaces;
+import io.revtree.internal.tree.node.ChangedPathHashes;
 import io.revtree.store.BlobId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class Span {
      * Creates a span.
      *
      * @param commits the newest commit of each part, newest first, and the commit below the last part
-     * @param hashes for each part, the {@link ChangedPlaces} of its commits
+     * @param hashes for each part, the {@link ChangedPathHashes} of its commits
      * @param earlier see {@link #earlier}
      */
     static Span of(SpanName name, List<BlobId> commits, List<int[]> hashes, List<BlobId> earlier) {
@@ -106,7 +106,7 @@ final class Span {
                 hashes[count++] = hash(entry);
             }
         }
-        return count > PART_HASHES_MAX ? new int[] {ChangedPlaces.EVERYTHING} : Arrays.copyOf(hashes, count);
+        return count > PART_HASHES_MAX ? new int[] {ChangedPathHashes.EVERYTHING} : Arrays.copyOf(hashes, count);
     }
 
     private int firstFrom(int hash) {

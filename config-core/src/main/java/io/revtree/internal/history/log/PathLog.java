@@ -6,7 +6,7 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.tree.node.ChangeSearch;
-import io.revtree.internal.tree.node.ChangedPlaces;
+import io.revtree.internal.tree.node.ChangedPathHashes;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.Projection;
@@ -56,7 +56,7 @@ public final class PathLog {
         SetState state = visible.root(tree).at(path);
         int[] hashes = (state.isAll() ? List.of(path) : state.places(path, PLACES_MAX))
                 .stream()
-                        .flatMapToInt(place -> IntStream.of(ChangedPlaces.affecting(tree, place, true)))
+                        .flatMapToInt(place -> IntStream.of(ChangedPathHashes.affecting(tree, place, true)))
                         .distinct()
                         .toArray();
         Candidates candidates = new Candidates(repository, index, newest, hashes);
@@ -75,7 +75,8 @@ public final class PathLog {
     }
 
     PathChanges ownChanges(CommitObject newest, Tree tree) {
-        Candidates candidates = new Candidates(repository, index, newest, ChangedPlaces.affecting(tree, path, false));
+        Candidates candidates =
+                new Candidates(repository, index, newest, ChangedPathHashes.affecting(tree, path, false));
         return new PathChanges(repository, candidates, tree, Long.MIN_VALUE, this::ownFieldsDiffer);
     }
 

@@ -1,7 +1,7 @@
 package io.revtree.internal.proto.schema;
 
 import io.revtree.SchemaMismatchException;
-import io.revtree.internal.proto.schema.OwnerOptions.Place;
+import io.revtree.internal.proto.schema.OwnerOptions.Slot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +27,9 @@ final class OptionMerge {
             OwnerOptions theirs,
             SchemaTypes ourTypes,
             SchemaTypes theirTypes) {
-        Map<Place, String> values = new HashMap<>();
+        Map<Slot, String> values = new HashMap<>();
         List<String> conflicts = new ArrayList<>();
-        for (Place place : ours.overlaidBy(theirs).stated()) {
+        for (Slot place : ours.overlaidBy(theirs).stated()) {
             Set<String> base = bases.stream().map(each -> each.get(place)).collect(Collectors.toSet());
             String mine = ours.get(place);
             String their = theirs.get(place);

@@ -11,7 +11,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.proto.schema.OwnerOption.Target;
-import io.revtree.internal.proto.schema.OwnerOptions.Place;
+import io.revtree.internal.proto.schema.OwnerOptions.Slot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class OwnerAnnotations {
 
     /** Returns the options that files state. */
     static OwnerOptions read(FileDescriptorSet... sets) {
-        Map<Place, String> values = new HashMap<>();
+        Map<Slot, String> values = new HashMap<>();
         for (FileDescriptorSet files : sets) {
             SchemaFiles.messages(files).forEach((name, message) -> {
                 read(Target.MESSAGE, name, message.getOptions(), values);
@@ -46,19 +46,19 @@ final class OwnerAnnotations {
         return new OwnerOptions(values);
     }
 
-    private static void readExtensions(String prefix, List<FieldDescriptorProto> extensions, Map<Place, String> into) {
+    private static void readExtensions(String prefix, List<FieldDescriptorProto> extensions, Map<Slot, String> into) {
         extensions.stream()
                 .filter(RuleDeclarations::isPredefinedRule)
                 .forEach(each -> read(Target.EXTENSION, prefix + each.getName(), each.getOptions(), into));
     }
 
-    private static void read(Target target, String name, Message options, Map<Place, String> into) {
+    private static void read(Target target, String name, Message options, Map<Slot, String> into) {
         UnknownFieldSet custom = unregistered(options).getUnknownFields();
         for (OwnerOption option : OwnerOption.values()) {
             boolean isThere = option.target == target && custom.hasField(option.number);
             String value = isThere ? option.decode(custom.getField(option.number)) : null;
             if (value != null) {
-                into.putIfAbsent(new Place(option, name), value);
+                into.putIfAbsent(new Slot(option, name), value);
             }
         }
     }
@@ -100,7 +100,7 @@ final class OwnerAnnotations {
         UnknownFieldSet custom = plain.getUnknownFields();
         for (OwnerOption option : OwnerOption.values()) {
             if (option.target == target) {
-                custom = with(custom, option, wanted.get(new Place(option, name)));
+                custom = with(custom, option, wanted.get(new Slot(option, name)));
             }
         }
         if (!custom.equals(plain.getUnknownFields())) {

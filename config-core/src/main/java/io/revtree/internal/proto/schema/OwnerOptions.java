@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 public final class OwnerOptions {
 
     /** An option on the declaration with a full name. */
-    record Place(OwnerOption option, String name) {
+    record Slot(OwnerOption option, String name) {
 
-        private static final Comparator<Place> ORDER =
-                Comparator.comparing(Place::option).thenComparing(Place::name);
+        private static final Comparator<Slot> ORDER =
+                Comparator.comparing(Slot::option).thenComparing(Slot::name);
 
         @Nullable
         GenericDescriptor in(SchemaTypes types) {
@@ -55,9 +55,9 @@ public final class OwnerOptions {
     /** No option is stated. */
     public static final OwnerOptions NONE = new OwnerOptions(Map.of());
 
-    private final SortedMap<Place, String> values = new TreeMap<>(Place.ORDER);
+    private final SortedMap<Slot, String> values = new TreeMap<>(Slot.ORDER);
 
-    OwnerOptions(Map<Place, String> values) {
+    OwnerOptions(Map<Slot, String> values) {
         this.values.putAll(values);
     }
 
@@ -65,7 +65,7 @@ public final class OwnerOptions {
     public static long countValueRules(FileDescriptorSet files) {
         return OwnerAnnotations.read(files).valueRules().values.keySet().stream()
                 .filter(place -> place.option() != OwnerOption.PREDEFINED_RULE)
-                .map(Place::name)
+                .map(Slot::name)
                 .distinct()
                 .count();
     }
@@ -106,7 +106,7 @@ public final class OwnerOptions {
     }
 
     private OwnerOptions with(OwnerOption option, String name, String value) {
-        return overlaidBy(new OwnerOptions(Map.of(new Place(option, name), value)));
+        return overlaidBy(new OwnerOptions(Map.of(new Slot(option, name), value)));
     }
 
     /** Returns these options with rules on if they have a reference or a unique field, and do not state the switch. */
@@ -149,7 +149,7 @@ public final class OwnerOptions {
     }
 
     /** Returns the places at which an option is set or stated to be off, in order. */
-    Set<Place> stated() {
+    Set<Slot> stated() {
         return Collections.unmodifiableSet(values.keySet());
     }
 
@@ -176,7 +176,7 @@ public final class OwnerOptions {
     }
 
     /** Returns the value at a place; {@code OFF} if none is stated. */
-    String get(Place place) {
+    String get(Slot place) {
         return values.getOrDefault(place, OFF);
     }
 
@@ -218,7 +218,7 @@ public final class OwnerOptions {
         return both;
     }
 
-    private OwnerOptions filter(BiPredicate<Place, String> isKept) {
+    private OwnerOptions filter(BiPredicate<Slot, String> isKept) {
         OwnerOptions kept = new OwnerOptions(values);
         kept.values.entrySet().removeIf(entry -> !isKept.test(entry.getKey(), entry.getValue()));
         return kept;
@@ -239,7 +239,7 @@ public final class OwnerOptions {
         return filter((place, value) -> problem(place, value, types) == null);
     }
 
-    private static @Nullable String problem(Place place, String value, SchemaTypes types) {
+    private static @Nullable String problem(Slot place, String value, SchemaTypes types) {
         if (place.option().isValueRule()) {
             return null; // The compiler of rules checks them.
         }
@@ -265,11 +265,11 @@ public final class OwnerOptions {
     }
 
     /** A rule or a secret goes to every type that reads the values of its own; any other option goes to the first. */
-    private OwnerOptions carried(SchemaTypes from, SchemaTypes to, Consumer<Place> lost) {
+    private OwnerOptions carried(SchemaTypes from, SchemaTypes to, Consumer<Slot> lost) {
         if (values.isEmpty()) {
             return this;
         }
-        Map<Place, String> carried = new HashMap<>();
+        Map<Slot, String> carried = new HashMap<>();
         UnaryOperator<@Nullable GenericDescriptor> counterparts = from.counterpartsIn(to);
         Map<String, Set<Descriptor>> successors = from.successorsIn(to);
         set().values.forEach((place, value) -> {
@@ -287,7 +287,7 @@ public final class OwnerOptions {
             }
             String renamed = option.carried(value, here, from, counterparts);
             for (GenericDescriptor there : targets) {
-                Place moved = there == null ? null : new Place(option, there.getFullName());
+                Slot moved = there == null ? null : new Slot(option, there.getFullName());
                 if (moved != null && !renamed.equals(OFF) && problem(moved, renamed, to) == null) {
                     carried.put(moved, renamed);
                 } else {
@@ -344,7 +344,7 @@ public final class OwnerOptions {
         OwnerOptions before = canonical(types).carried(types, newerTypes);
         OwnerOptions after = newer.canonical(newerTypes);
         List<SchemaChange> changes = new ArrayList<>();
-        for (Place place : before.overlaidBy(after).values.keySet()) {
+        for (Slot place : before.overlaidBy(after).values.keySet()) {
             OwnerOption option = place.option();
             if (!before.get(place).equals(after.get(place))) {
                 String text = option.change(

@@ -4,7 +4,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.internal.proto.schema.OwnerOptions.Place;
+import io.revtree.internal.proto.schema.OwnerOptions.Slot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -171,7 +171,7 @@ final class SecretMarks {
     }
 
     private String value(OwnerOption option, FieldDescriptor field) {
-        return options.get(new Place(option, field.getFullName()));
+        return options.get(new Slot(option, field.getFullName()));
     }
 
     /** Returns the fields at any depth below some fields, without keys of maps and the fields of Any and FieldMask. */

@@ -2,7 +2,7 @@ package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.internal.proto.schema.OwnerOptions.Place;
+import io.revtree.internal.proto.schema.OwnerOptions.Slot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +37,10 @@ public final class SensitiveFields {
 
     /** Returns options with a mark on each sensitive field that can be a secret, unless they state otherwise. */
     static OwnerOptions marked(SchemaTypes types, OwnerOptions options) {
-        Map<Place, String> marks = new HashMap<>();
+        Map<Slot, String> marks = new HashMap<>();
         all(types, options).forEach((name, problem) -> {
             if (problem.isEmpty()) {
-                marks.put(new Place(OwnerOption.SECRET, name), OwnerOption.ON);
+                marks.put(new Slot(OwnerOption.SECRET, name), OwnerOption.ON);
             }
         });
         return new OwnerOptions(marks).overlaidBy(options);

@@ -158,20 +158,20 @@ public final class DeepContent {
 
     /** Adds the leaves in the own fields of a node, whose place has a hash, and whose fields each have a weight. */
     public void addLeaves(MessageShape shape, byte[] own, long place, double weight, Leaves leaves) {
-        addFields(shape, Slice.canonical(shape, own), new LeafPlace(place, weight, 0), leaves);
+        addFields(shape, Slice.canonical(shape, own), new LeafPosition(place, weight, 0), leaves);
     }
 
     /** Returns the leaves of an element; none if it merges only as a whole. */
     Leaves leaves(MessageShape shape, Slice element, int depth) {
         Leaves leaves = new Leaves();
-        boolean unused = addParts(shape, element, new LeafPlace(0, 1, depth), leaves);
+        boolean unused = addParts(shape, element, new LeafPosition(0, 1, depth), leaves);
         return leaves;
     }
 
-    private record LeafPlace(long hash, double weight, int depth) {
+    private record LeafPosition(long hash, double weight, int depth) {
 
-        LeafPlace within(Slice name) {
-            return new LeafPlace(Leaves.hash(hash, name.toByteArray()), weight, depth + 1);
+        LeafPosition within(Slice name) {
+            return new LeafPosition(Leaves.hash(hash, name.toByteArray()), weight, depth + 1);
         }
 
         void add(Slice value, Leaves leaves) {
@@ -180,7 +180,7 @@ public final class DeepContent {
     }
 
     /** Adds the leaves within a message, and returns false if it is a leaf itself. */
-    private boolean addParts(MessageShape shape, Slice message, LeafPlace place, Leaves leaves) {
+    private boolean addParts(MessageShape shape, Slice message, LeafPosition place, Leaves leaves) {
         Packed packed = isAny(shape) ? unpack(message, place.depth) : null;
         if (packed != null) {
             return addParts(packed.shape, packed.message, place.within(packed.url), leaves);
@@ -198,17 +198,17 @@ public final class DeepContent {
         return kind != null && kind.message == null;
     }
 
-    private void addFields(MessageShape shape, Slice message, LeafPlace place, Leaves leaves) {
+    private void addFields(MessageShape shape, Slice message, LeafPosition place, Leaves leaves) {
         for (Map.Entry<Integer, Slice> run : message.runs().entrySet()) {
             FieldShape field = shape.field(run.getKey());
             long hash = Leaves.hash(place.hash, run.getKey());
             if (field == null) {
-                new LeafPlace(hash, place.weight, place.depth).add(run.getValue(), leaves);
+                new LeafPosition(hash, place.weight, place.depth).add(run.getValue(), leaves);
                 continue;
             }
             // Positions are no part of a place, since an insertion would change those of all later elements.
             List<Slice> values = run.getValue().elements(field);
-            LeafPlace each = new LeafPlace(hash, place.weight, place.depth + 1);
+            LeafPosition each = new LeafPosition(hash, place.weight, place.depth + 1);
             boolean isList = field.repeated && field.kind != FieldKind.MAP;
             Leaves within = isList ? new Leaves() : leaves;
             for (Slice value : values) {
@@ -224,7 +224,7 @@ public final class DeepContent {
         }
     }
 
-    private void addValue(@Nullable MessageShape shape, Slice value, LeafPlace place, Leaves leaves) {
+    private void addValue(@Nullable MessageShape shape, Slice value, LeafPosition place, Leaves leaves) {
         if (shape == null) {
             place.add(value, leaves);
         } else if (!addParts(shape, value, place, leaves)) {

@@ -35,12 +35,12 @@ public final class FieldMerge {
     /** Null unless the merge is deep. */
     private final @Nullable DeepContent deep;
 
-    private final Function<FieldPlace, MergeChoice> decide;
+    private final Function<MergePath, MergeChoice> decide;
 
     /** The conflicts by their fields, each with what was chosen. */
     private final Map<String, MergeChoice> choices = new LinkedHashMap<>();
 
-    private FieldMerge(@Nullable DeepContent deep, Function<FieldPlace, MergeChoice> decide) {
+    private FieldMerge(@Nullable DeepContent deep, Function<MergePath, MergeChoice> decide) {
         this.deep = deep;
         this.decide = decide;
     }
@@ -49,7 +49,7 @@ public final class FieldMerge {
      * Result of a merge.
      *
      * @param own the merged fields in canonical form
-     * @param conflicts the fields whose conflicts are left, by their {@link FieldPlace#name names}. A oneof is one
+     * @param conflicts the fields whose conflicts are left, by their {@link MergePath#name names}. A oneof is one
      *     conflict; its name is that of the first member that differs
      */
     @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
@@ -67,20 +67,20 @@ public final class FieldMerge {
             List<byte[]> bases,
             byte[] ours,
             byte[] theirs,
-            Function<FieldPlace, MergeChoice> decide) {
+            Function<MergePath, MergeChoice> decide) {
         FieldMerge merge = new FieldMerge(deep, decide);
         List<Slice> baseValues =
                 bases.stream().map(base -> Slice.stored(shape, base)).toList();
         Sides sides = new Sides(baseValues, Slice.stored(shape, ours), Slice.stored(shape, theirs));
         return new Merged(
-                merge.fields(shape, sides, FieldPlace.NODE).toByteArray(),
+                merge.fields(shape, sides, MergePath.NODE).toByteArray(),
                 merge.choices.keySet().stream()
                         .filter(field -> merge.choices.get(field) == MergeChoice.LEAVE)
                         .toList());
     }
 
     /** Returns the value that a conflicting field gets. All conflicts with one name have the same choice. */
-    <T> T chosen(FieldPlace place, T ours, T theirs) {
+    <T> T chosen(MergePath place, T ours, T theirs) {
         return choices.computeIfAbsent(place.name(), name -> decide.apply(place)) == MergeChoice.THEIRS ? theirs : ours;
     }
 
@@ -108,7 +108,7 @@ public final class FieldMerge {
     }
 
     /** Merges a message that all bases and both sides have: by its fields, or else as a whole. */
-    Slice within(MessageShape shape, Sides sides, FieldPlace place) {
+    Slice within(MessageShape shape, Sides sides, MergePath place) {
         Slice winner = deep == null ? sides.winner() : sides.winner(side -> normal(shape, side, place));
         if (winner != null) {
             return winner;
@@ -121,7 +121,7 @@ public final class FieldMerge {
     }
 
     /** Merges the messages in an Any; returns null unless all have one known type that merges by its parts. */
-    private @Nullable Slice any(DeepContent content, Sides sides, FieldPlace place) {
+    private @Nullable Slice any(DeepContent content, Sides sides, MergePath place) {
         DeepContent.Packed ours = content.unpack(sides.ours(), place.depth);
         if (ours == null || DeepContent.isOneValue(ours.shape())) {
             return null;
@@ -131,19 +131,19 @@ public final class FieldMerge {
             return packed != null && packed.url().holdsSame(ours.url()) ? packed.message() : null;
         });
         // JSON has a Struct in the member "value" of its Any.
-        FieldPlace inside = DeepContent.isFreeForm(ours.shape()) ? place.field("value") : place.inside();
+        MergePath inside = DeepContent.isFreeForm(ours.shape()) ? place.field("value") : place.inside();
         return messages == null ? null : ours.with(fields(ours.shape(), messages, inside));
     }
 
-    private Slice normal(MessageShape shape, Slice message, FieldPlace place) {
+    private Slice normal(MessageShape shape, Slice message, MergePath place) {
         return deep == null ? message : deep.normal(shape, message, place.depth);
     }
 
-    private Slice normalFields(MessageShape shape, Slice fields, FieldPlace place) {
+    private Slice normalFields(MessageShape shape, Slice fields, MergePath place) {
         return deep == null ? fields : deep.normalFields(shape, fields, place.depth);
     }
 
-    private Slice fields(MessageShape shape, Sides sides, FieldPlace place) {
+    private Slice fields(MessageShape shape, Sides sides, MergePath place) {
         Slice winner = sides.winner();
         if (winner != null) {
             return winner;
@@ -167,7 +167,7 @@ public final class FieldMerge {
 
     /** Returns the fields of the winning side for each oneof that has different members in the bases and on the sides. */
     private Map<Integer, Map<Integer, Slice>> switchedOneofs(
-            MessageShape shape, Set<Integer> numbers, Parts<Integer> runs, FieldPlace place) {
+            MessageShape shape, Set<Integer> numbers, Parts<Integer> runs, MergePath place) {
         Map<Integer, List<FieldShape>> members = new TreeMap<>();
         for (int number : numbers) {
             FieldShape field = shape.field(number);
@@ -200,7 +200,7 @@ public final class FieldMerge {
         return chosen;
     }
 
-    private FieldPlace placeOf(MessageShape owner, int number, FieldPlace place) {
+    private MergePath placeOf(MessageShape owner, int number, MergePath place) {
         FieldShape field = owner.field(number);
         if (field == null) {
             return place.field(Integer.toString(number));
@@ -208,14 +208,14 @@ public final class FieldMerge {
         return deep != null && DeepContent.isFreeForm(owner) ? place.inside() : place.field(field.name);
     }
 
-    private void field(MessageShape owner, int number, Sides sides, FieldPlace ownerPlace, ByteWriter out) {
+    private void field(MessageShape owner, int number, Sides sides, MergePath ownerPlace, ByteWriter out) {
         Slice winner = sides.winner(side -> normalFields(owner, side, ownerPlace));
         if (winner != null) {
             winner.writeTo(out);
             return;
         }
         FieldShape field = owner.field(number);
-        FieldPlace place = placeOf(owner, number, ownerPlace);
+        MergePath place = placeOf(owner, number, ownerPlace);
         Sides messages = field != null && field.isSingleMessage() && field.message != null
                 ? sides.all(side -> side.onlyMessage(field))
                 : null;
@@ -232,12 +232,12 @@ public final class FieldMerge {
         }
     }
 
-    private void whole(Sides sides, FieldPlace place, ByteWriter out) {
+    private void whole(Sides sides, MergePath place, ByteWriter out) {
         Slice winner = sides.winner();
         (winner != null ? winner : chosen(place, sides.ours(), sides.theirs())).writeTo(out);
     }
 
-    private void map(FieldShape map, boolean isStruct, Sides sides, FieldPlace place, ByteWriter out) {
+    private void map(FieldShape map, boolean isStruct, Sides sides, MergePath place, ByteWriter out) {
         Parts<ByteBuffer> all = Parts.of(sides, Slice::entries);
         // a canonical map is ordered by its encoded keys, and the merged map keeps that order
         Set<ByteBuffer> keys = new TreeSet<>(FieldMerge::compareUnsigned);
@@ -247,7 +247,7 @@ public final class FieldMerge {
             Sides entries = all.at(key);
             Slice winner = entries.winner(side -> normalFields(map.within(), side, place));
             if (winner == null) {
-                FieldPlace at = place;
+                MergePath at = place;
                 if (deep != null) {
                     String name =
                             KeyTexts.of(map.mapKey(), entries.ours().isEmpty() ? entries.theirs() : entries.ours());

@@ -15,12 +15,12 @@ final class ListFieldMerge implements Elements<Slice> {
     private final DeepContent content;
     private final FieldShape list;
     private final @Nullable FieldShape key;
-    private final FieldPlace place;
+    private final MergePath place;
     private final List<List<Slice>> bases;
     private final List<Slice> ours;
     private final List<Slice> theirs;
 
-    ListFieldMerge(FieldMerge merge, DeepContent content, FieldShape list, Sides runs, FieldPlace place) {
+    ListFieldMerge(FieldMerge merge, DeepContent content, FieldShape list, Sides runs, MergePath place) {
         this.merge = merge;
         this.content = content;
         this.list = list;

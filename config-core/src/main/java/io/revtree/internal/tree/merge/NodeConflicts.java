@@ -15,7 +15,7 @@ import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
-import io.revtree.internal.proto.wire.FieldPlace;
+import io.revtree.internal.proto.wire.MergePath;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.util.diff3.ListMerge.Dispute;
@@ -50,7 +50,7 @@ final class NodeConflicts {
     }
 
     /** Returns the conflict at a place in the own fields. */
-    Conflict inField(FieldPlace place) {
+    Conflict inField(MergePath place) {
         List<NestedValue> nodes = parsed();
         if (!schema.isDeepMerge()) {
             // The name has no keys of maps, so it leads no further than plain sub-messages.
@@ -86,7 +86,7 @@ final class NodeConflicts {
     /** Returns the conflict of a run of children. */
     Conflict inChildren(ChildField field, Dispute runs, @Nullable String keyField) {
         return conflict(
-                FieldPlace.NODE.field(field.name()).run(runs, keyField).name(),
+                MergePath.NODE.field(field.name()).run(runs, keyField).name(),
                 new Found(
                         children(base, field, runs.base()),
                         children(ours, field, runs.ours()),

@@ -3,8 +3,8 @@ package io.revtree.internal.tree.node;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.prolly.ChunkLoader;
 import io.revtree.internal.tree.prolly.Difference;
-import io.revtree.internal.tree.prolly.Edit;
 import io.revtree.internal.tree.prolly.MapCursor;
+import io.revtree.internal.tree.prolly.MapEdit;
 import io.revtree.internal.tree.prolly.MapEntry;
 import io.revtree.internal.tree.prolly.ProllyMap;
 import io.revtree.internal.util.collection.EditOwner;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class Container permits VisibleChildren {
 
-    private static final PersistentSortedMap<Key, Edit<Node>> NO_EDITS = PersistentSortedMap.empty(Key::head);
+    private static final PersistentSortedMap<Key, MapEdit<Node>> NO_EDITS = PersistentSortedMap.empty(Key::head);
 
     private final ProllyMap<Node> settled;
-    private final PersistentSortedMap<Key, Edit<Node>> edits;
+    private final PersistentSortedMap<Key, MapEdit<Node>> edits;
     private final long size;
 
-    private Container(ProllyMap<Node> settled, PersistentSortedMap<Key, Edit<Node>> edits, long size) {
+    private Container(ProllyMap<Node> settled, PersistentSortedMap<Key, MapEdit<Node>> edits, long size) {
         this.settled = settled;
         this.edits = edits;
         this.size = size;
@@ -74,7 +74,7 @@ public sealed class Container permits VisibleChildren {
     /** Returns the child with a key, or null if there is none. */
     public @Nullable Node get(Key key) {
         if (!edits.isEmpty()) {
-            Edit<Node> edit = edits.get(key);
+            MapEdit<Node> edit = edits.get(key);
             if (edit != null) {
                 return edit.value();
             }
@@ -91,7 +91,8 @@ public sealed class Container permits VisibleChildren {
         if (edits.isEmpty()) {
             return new Entries(cursor);
         }
-        Iterator<Map.Entry<Key, Edit<Node>>> changes = after == null ? edits.ascending() : edits.ascendingFrom(after);
+        Iterator<Map.Entry<Key, MapEdit<Node>>> changes =
+                after == null ? edits.ascending() : edits.ascendingFrom(after);
         return new EditedEntries(cursor, changes, after);
     }
 
@@ -127,7 +128,7 @@ public sealed class Container permits VisibleChildren {
         if (edits.isEmpty() || !base.edits.isEmpty() || !settled.isSameAs(base.settled)) {
             return null;
         }
-        Iterator<Map.Entry<Key, Edit<Node>>> changes = edits.ascending();
+        Iterator<Map.Entry<Key, MapEdit<Node>>> changes = edits.ascending();
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -136,7 +137,7 @@ public sealed class Container permits VisibleChildren {
 
             @Override
             public Difference<Node> next() {
-                Edit<Node> edit = changes.next().getValue();
+                MapEdit<Node> edit = changes.next().getValue();
                 return new Difference<>(edit.key(), settled.get(edit.key()), edit.value());
             }
         };
@@ -148,7 +149,7 @@ public sealed class Container permits VisibleChildren {
             return edits.size();
         }
         int count = 0;
-        Iterator<Map.Entry<Key, Edit<Node>>> changes = edits.ascending();
+        Iterator<Map.Entry<Key, MapEdit<Node>>> changes = edits.ascending();
         while (count <= max && changes.hasNext()) {
             Node child = changes.next().getValue().value();
             count += child == null || child.isSealed() ? 1 : child.edits(max - count);
@@ -210,7 +211,7 @@ public sealed class Container permits VisibleChildren {
     /** Returns this container with a child set or removed, which changes the number of children by the given growth. */
     Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
         long next = growth == 0 ? size : size() + growth;
-        return new Container(settled, edits.put(key, new Edit<>(key, child), owner), next);
+        return new Container(settled, edits.put(key, new MapEdit<>(key, child), owner), next);
     }
 
     /** Returns this container sealed, with all its children. */
@@ -218,10 +219,10 @@ public sealed class Container permits VisibleChildren {
         if (edits.isEmpty()) {
             return this;
         }
-        List<Edit<Node>> sealed = new ArrayList<>(edits.size());
+        List<MapEdit<Node>> sealed = new ArrayList<>(edits.size());
         edits.ascending().forEachRemaining(entry -> {
             Node child = entry.getValue().value();
-            sealed.add(child == null ? entry.getValue() : new Edit<>(entry.getKey(), child.seal()));
+            sealed.add(child == null ? entry.getValue() : new MapEdit<>(entry.getKey(), child.seal()));
         });
         return of(settled.apply(sealed));
     }
@@ -304,12 +305,12 @@ public sealed class Container permits VisibleChildren {
     private static final class EditedEntries implements Iterator<MapEntry<Node>> {
 
         private final MapCursor<Node> cursor;
-        private final Iterator<Map.Entry<Key, Edit<Node>>> changes;
+        private final Iterator<Map.Entry<Key, MapEdit<Node>>> changes;
         private boolean cursorReady;
-        private @Nullable Edit<Node> change;
+        private @Nullable MapEdit<Node> change;
         private @Nullable MapEntry<Node> next;
 
-        EditedEntries(MapCursor<Node> cursor, Iterator<Map.Entry<Key, Edit<Node>>> changes, @Nullable Key after) {
+        EditedEntries(MapCursor<Node> cursor, Iterator<Map.Entry<Key, MapEdit<Node>>> changes, @Nullable Key after) {
             this.cursor = cursor;
             this.changes = changes;
             cursorReady = cursor.next();
@@ -332,7 +333,7 @@ public sealed class Container permits VisibleChildren {
         }
 
         private void advance() {
-            Edit<Node> edit = change;
+            MapEdit<Node> edit = change;
             int order = edit == null ? -1 : cursorReady ? cursor.key().compareTo(edit.key()) : 1;
             if (edit == null || order < 0) {
                 next = cursor.entry();

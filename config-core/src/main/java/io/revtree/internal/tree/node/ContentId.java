@@ -3,7 +3,7 @@ package io.revtree.internal.tree.node;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.prolly.MapEntry;
-import io.revtree.internal.tree.prolly.RootPlace;
+import io.revtree.internal.tree.prolly.RootLocation;
 import io.revtree.internal.util.collection.EditOwner;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.store.BlobId;
@@ -30,12 +30,12 @@ final class ContentId {
         if (sealed.isEmpty()) {
             return StoredObject.encode(ObjectKind.CHUNK, List.of(), new byte[0]).id();
         }
-        RootPlace place = sealed.stored().rootPlace();
-        if (place instanceof RootPlace.Inside inside) {
+        RootLocation place = sealed.stored().rootPlace();
+        if (place instanceof RootLocation.Inside inside) {
             return StoredObject.encode(ObjectKind.CHUNK, inside.links(), inside.body())
                     .id();
         }
-        return ((RootPlace.Linked) place).id();
+        return ((RootLocation.Linked) place).id();
     }
 
     /** Returns a node without what is deeper. */

@@ -10,7 +10,7 @@ import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.prolly.LeafValue;
 import io.revtree.internal.tree.prolly.ProllyMap;
-import io.revtree.internal.tree.prolly.RootPlace;
+import io.revtree.internal.tree.prolly.RootLocation;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,13 +71,13 @@ final class NodeBody {
         }
         if (child instanceof Child.Many many) {
             Container container = many.container().seal();
-            RootPlace root = container.stored().rootPlace();
+            RootLocation root = container.stored().rootPlace();
             boolean keyed = many.field().form() == ChildField.Form.KEYED;
-            if (root instanceof RootPlace.Inside inside) {
+            if (root instanceof RootLocation.Inside inside) {
                 body.u8(keyed ? KEYED_INSIDE : LISTED_INSIDE);
                 body.bytes(inside.body());
                 links.addAll(inside.links());
-            } else if (root instanceof RootPlace.Linked linked) {
+            } else if (root instanceof RootLocation.Linked linked) {
                 body.u8(keyed ? KEYED_LINKED : LISTED_LINKED);
                 links.add(linked.id());
             }

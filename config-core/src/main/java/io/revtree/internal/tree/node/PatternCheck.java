@@ -29,11 +29,11 @@ final class PatternCheck {
      *
      * @param container null for a node
      */
-    private record Place(NodeType type, @Nullable ChildField container, long positions) {}
+    private record State(NodeType type, @Nullable ChildField container, long positions) {}
 
     private final PathPattern pattern;
-    private final Set<Place> visited = new HashSet<>();
-    private final Deque<Place> open = new ArrayDeque<>();
+    private final Set<State> visited = new HashSet<>();
+    private final Deque<State> open = new ArrayDeque<>();
 
     PatternCheck(PathPattern pattern) {
         this.pattern = pattern;
@@ -47,9 +47,9 @@ final class PatternCheck {
     List<Descriptor> types(NodeType root) {
         Set<Descriptor> types = new LinkedHashSet<>();
         boolean canMatch = false;
-        visit(new Place(root, null, pattern.start()));
+        visit(new State(root, null, pattern.start()));
         while (!open.isEmpty()) {
-            Place place = open.remove();
+            State place = open.remove();
             ChildField container = place.container;
             boolean changes = container == null || container.form() == ChildField.Form.LISTED;
             if (changes && pattern.accepts(place.positions)) {
@@ -61,12 +61,12 @@ final class PatternCheck {
             if (container != null) {
                 long inside = pattern.advance(
                         place.positions, segment -> container.key().parse(segment) != null);
-                visit(new Place(container.type(), null, inside));
+                visit(new State(container.type(), null, inside));
                 continue;
             }
             for (ChildField field : place.type.children()) {
                 long below = pattern.advance(place.positions, field::isNamed);
-                visit(new Place(field.type(), field.isContainer() ? field : null, below));
+                visit(new State(field.type(), field.isContainer() ? field : null, below));
             }
         }
         if (!canMatch) {
@@ -75,7 +75,7 @@ final class PatternCheck {
         return List.copyOf(types);
     }
 
-    private void visit(Place place) {
+    private void visit(State place) {
         if (place.positions != 0 && visited.add(place)) {
             open.add(place);
         }
@@ -87,7 +87,7 @@ final class PatternCheck {
                 .mapToInt(place -> 63 - Long.numberOfLeadingZeros(place.positions))
                 .max()
                 .orElse(0);
-        List<Place> farthest = visited.stream()
+        List<State> farthest = visited.stream()
                 .filter(place -> (place.positions & (1L << matched)) != 0)
                 .toList();
         List<String> segments = pattern.segments();
@@ -106,7 +106,7 @@ final class PatternCheck {
             corrected.set(matched, near);
             return fault("there is no child field '" + wanted + "'; did you mean " + text(corrected) + "?");
         }
-        for (Place place : farthest) {
+        for (State place : farthest) {
             if (place.container != null) {
                 return fault("'" + wanted + "' is not a key of " + place.container.name() + "; expected is "
                         + place.container.key().expected());

@@ -12,7 +12,7 @@ import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.prolly.ChunkForm;
 import io.revtree.internal.tree.prolly.LeafValue;
 import io.revtree.internal.tree.prolly.ProllyMap;
-import io.revtree.internal.tree.prolly.RootPlace;
+import io.revtree.internal.tree.prolly.RootLocation;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
@@ -124,7 +124,7 @@ public final class StoredNode {
     }
 
     private static BlobId rootId(ProllyMap<Node> map) {
-        if (map.rootPlace() instanceof RootPlace.Linked linked) {
+        if (map.rootPlace() instanceof RootLocation.Linked linked) {
             return linked.id();
         }
         throw new CorruptObjectException("a container has no root chunk");

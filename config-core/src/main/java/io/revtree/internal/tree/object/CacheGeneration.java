@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.object;
 
-import io.revtree.internal.tree.object.ObjectCache.Place;
+import io.revtree.internal.tree.object.ObjectCache.CacheKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class CacheGeneration {
 
     final int number;
 
-    private final Map<Place, Cached<?>> indexed = new ConcurrentHashMap<>();
+    private final Map<CacheKey, Cached<?>> indexed = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
     /** Each handle knows its position in this list; guarded by this. */
@@ -39,7 +39,7 @@ final class CacheGeneration {
 
     /** Returns the object at a place, or null if there is none. */
     @Nullable
-    Cached<?> get(Place place) {
+    Cached<?> get(CacheKey place) {
         Cached<?> found = indexed.get(place);
         if (found == null) {
             index();
@@ -92,7 +92,7 @@ final class CacheGeneration {
     }
 
     /** Removes the indexed object at a place, if there is one. */
-    void remove(Place place) {
+    void remove(CacheKey place) {
         Cached<?> held = indexed.remove(place);
         if (held != null) {
             grew(-held.handle().bytes);

@@ -9,7 +9,7 @@ import java.lang.ref.WeakReference;
  */
 public final class CacheHandle<T> extends WeakReference<T> {
 
-    final ObjectCache.Place place;
+    final ObjectCache.CacheKey place;
 
     /** Generation of the cache in which the reference was last followed; 0 for none. Races only cost a look-up. */
     int seen;
@@ -20,7 +20,7 @@ public final class CacheHandle<T> extends WeakReference<T> {
     /** Position among the objects that their generation has not indexed, for as long as the object is one of them. */
     int position;
 
-    CacheHandle(T value, ObjectCache.Place place) {
+    CacheHandle(T value, ObjectCache.CacheKey place) {
         super(value);
         this.place = place;
     }

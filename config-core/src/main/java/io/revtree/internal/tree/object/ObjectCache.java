@@ -30,11 +30,11 @@ final class ObjectCache {
     }
 
     /** Key of a cached object. It includes the decoder, because one object can be decoded in several ways. */
-    record Place(BlobId id, ObjectDecoder<?> decoder) {
+    record CacheKey(BlobId id, ObjectDecoder<?> decoder) {
 
         @Override
         public boolean equals(@Nullable Object object) {
-            return object instanceof Place other && decoder == other.decoder && id.equals(other.id);
+            return object instanceof CacheKey other && decoder == other.decoder && id.equals(other.id);
         }
 
         @Override
@@ -45,7 +45,7 @@ final class ObjectCache {
 
     /** Returns the object with an id, or null if it is not cached. */
     <T> @Nullable Cached<T> get(BlobId id, ObjectDecoder<T> decoder) {
-        Place place = new Place(id, decoder);
+        CacheKey place = new CacheKey(id, decoder);
         Cached<?> found = young.get(place);
         if (found == null) {
             found = old.get(place);
@@ -76,7 +76,7 @@ final class ObjectCache {
 
     /** Adds an object, or returns the one that is cached already for the same id and decoder. */
     <T> Cached<T> put(BlobId id, T value, ObjectDecoder<T> decoder) {
-        Place place = new Place(id, decoder);
+        CacheKey place = new CacheKey(id, decoder);
         Cached<?> before = old.get(place);
         Cached<T> held = before == null ? new Cached<>(value, new CacheHandle<>(value, place)) : typed(before);
         return typed(enter(held));
@@ -84,7 +84,7 @@ final class ObjectCache {
 
     /** Adds an object that this process has written. It is cheaper than {@link #put}, and always has a new handle. */
     <T> CacheHandle<T> putWritten(BlobId id, T value, ObjectDecoder<T> decoder) {
-        Cached<T> held = new Cached<>(value, new CacheHandle<>(value, new Place(id, decoder)));
+        Cached<T> held = new Cached<>(value, new CacheHandle<>(value, new CacheKey(id, decoder)));
         CacheGeneration generation = young;
         if (admit(held, generation)) {
             generation.addUnindexed(held);

@@ -150,18 +150,18 @@ final class Chunk {
     }
 
     boolean fitsInside() {
-        return insideBytes() <= RootPlace.INSIDE_BYTES_MAX;
+        return insideBytes() <= RootLocation.INSIDE_BYTES_MAX;
     }
 
-    RootPlace rootPlace() {
+    RootLocation rootPlace() {
         if (!fitsInside()) {
-            return new RootPlace.Linked(id());
+            return new RootLocation.Linked(id());
         }
         List<BlobId> links = new ArrayList<>(linkCount());
         for (int i = 0; i < linkCount(); i++) {
             links.add(link(i));
         }
-        return new RootPlace.Inside(body(), links);
+        return new RootLocation.Inside(body(), links);
     }
 
     byte[] body() {

@@ -31,9 +31,9 @@ final class ChunkParser {
     /** Parses a root chunk whose body and links are stored inside a node. */
     static Chunk ofInside(byte[] bytes, int from, int to, List<BlobId> links, ChunkRules rules) {
         int bodyLength = to - from;
-        if (bodyLength + links.size() * BlobId.BYTES > RootPlace.INSIDE_BYTES_MAX) {
+        if (bodyLength + links.size() * BlobId.BYTES > RootLocation.INSIDE_BYTES_MAX) {
             throw new CorruptObjectException("A root chunk of " + bodyLength + " bytes and " + links.size()
-                    + " links is stored inside a node, where at most " + RootPlace.INSIDE_BYTES_MAX
+                    + " links is stored inside a node, where at most " + RootLocation.INSIDE_BYTES_MAX
                     + " bytes are allowed");
         }
         int bodyFrom = Envelope.bodyFrom(0, links.size(), bodyLength);

@@ -196,7 +196,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
      * @return the changed map, or this map if nothing changed
      * @throws IllegalArgumentException if the edits are not in ascending order
      */
-    public ProllyMap<V> apply(List<Edit<V>> edits) {
+    public ProllyMap<V> apply(List<MapEdit<V>> edits) {
         Rechunker rechunk = new Rechunker(loader);
         Chunk before = root();
         if (edits.size() == 1 && before != null && edits.get(0).value() != null) {
@@ -208,7 +208,7 @@ public final class ProllyMap<V extends LeafValue<V>> {
         }
         List<Rechunker.Change> changes = new ArrayList<>(edits.size());
         Key last = null;
-        for (Edit<V> edit : edits) {
+        for (MapEdit<V> edit : edits) {
             if (last != null && last.compareTo(edit.key()) >= 0) {
                 throw new IllegalArgumentException("edits must ascend: " + edit.key() + " follows " + last);
             }
@@ -247,12 +247,12 @@ public final class ProllyMap<V extends LeafValue<V>> {
      *
      * @throws IllegalStateException if the map is empty; a node does not mention an empty map
      */
-    public RootPlace rootPlace() {
+    public RootLocation rootPlace() {
         Object slot = slot();
         if (slot == null) {
             throw new IllegalStateException("an empty container has no root");
         }
-        return slot instanceof Chunk chunk ? chunk.rootPlace() : new RootPlace.Linked(rootId());
+        return slot instanceof Chunk chunk ? chunk.rootPlace() : new RootLocation.Linked(rootId());
     }
 
     /**

@@ -100,7 +100,7 @@ final class Likeness {
     private Set<String> findChangedKeys() {
         Set<String> keys = new HashSet<>();
         new NodeWalk(types.root(), type -> true).between(before, after, pair -> {
-            NodePlace place = pair.place();
+            LazyPath place = pair.place();
             if (place.hasKey() && (pair.before() == null || pair.after() == null)) {
                 KeyShape shape = place.field().key();
                 Key key = Objects.requireNonNull(place.key());

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param after null if the node is removed
  */
 public record NodePair(
-        NodePlace place, @Nullable Node before, @Nullable Node after) {
+        LazyPath place, @Nullable Node before, @Nullable Node after) {
 
     public NodePair reversed() {
         return new NodePair(place, after, before);

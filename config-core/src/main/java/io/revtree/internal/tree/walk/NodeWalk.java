@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeWalk {
 
-    private final NodePlace root;
+    private final LazyPath root;
     private final Set<NodeType> wanted = new HashSet<>();
     private final Map<NodeType, List<ChildField>> entered = new HashMap<>();
 
     public NodeWalk(NodeType rootType, Predicate<NodeType> isWanted) {
-        this.root = NodePlace.root(rootType);
+        this.root = LazyPath.root(rootType);
         List<NodeType> types = typesFrom(rootType);
         types.stream().filter(isWanted).forEach(wanted::add);
         Set<NodeType> leading = new HashSet<>(wanted);
@@ -73,12 +73,12 @@ public final class NodeWalk {
     }
 
     /** Passes on a node and those below it as added, in path order. */
-    public void all(NodePlace place, Node node, Consumer<NodePair> pairs) {
+    public void all(LazyPath place, Node node, Consumer<NodePair> pairs) {
         below(place, null, node, pairs);
     }
 
     /** Returns the places of a node and of those below it, in path order. The stream is lazy. */
-    public Stream<NodePlace> from(NodePlace place, Node node) {
+    public Stream<LazyPath> from(LazyPath place, Node node) {
         return Stream.concat(
                 wanted.contains(place.type()) ? Stream.of(place) : Stream.empty(),
                 LazyStreams.flatMap(
@@ -86,7 +86,7 @@ public final class NodeWalk {
     }
 
     /** Returns the places as {@link #from} does, in one child field of a node. */
-    public Stream<NodePlace> within(NodePlace place, Node node, ChildField field) {
+    public Stream<LazyPath> within(LazyPath place, Node node, ChildField field) {
         if (field.isContainer()) {
             return LazyStreams.flatMap(
                     LazyStreams.of(node.containerOrEmpty(field).entries(null)),
@@ -96,7 +96,7 @@ public final class NodeWalk {
         return single == null ? Stream.empty() : from(place.child(field, null), single);
     }
 
-    private void below(NodePlace place, @Nullable Node before, @Nullable Node after, Consumer<NodePair> pairs) {
+    private void below(LazyPath place, @Nullable Node before, @Nullable Node after, Consumer<NodePair> pairs) {
         if (before == after || (before != null && after != null && before.isSameAs(after))) {
             return;
         }

@@ -39,7 +39,7 @@ final class Base {
     private final @Nullable Anchored applied;
 
     /** The commits after the anchor that took back a commit of the folder, oldest first. */
-    private final List<Rollback> takeBacks;
+    private final List<FolderRollback> takeBacks;
 
     /** Finds a base. The head must have been read before. */
     Base(Repository repository, FolderRecords store, String branch, CommitObject head) {
@@ -55,13 +55,13 @@ final class Base {
         this.takeBacks = applied != null && hasDeadlines ? takeBacksAfter(applied.anchor()) : List.of();
     }
 
-    private List<Rollback> takeBacksAfter(CommitObject anchor) {
+    private List<FolderRollback> takeBacksAfter(CommitObject anchor) {
         List<Receipt> waiting = Stream.concat(
                         records.getReceiptsList().stream(),
                         records.getApplicationsList().stream().map(Application::getReceipt))
                 .filter(Receipt::getHasDeadline)
                 .toList();
-        List<Rollback> found = new ArrayList<>();
+        List<FolderRollback> found = new ArrayList<>();
         HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
         Iterator<CommitObject> commits = repository.commits().firstParents(head, anchor.sequence(), 1);
         while (!waiting.isEmpty() && commits.hasNext()) {
@@ -76,7 +76,7 @@ final class Base {
                                 .find(BlobId.of(receipt.getCommit().toByteArray()))
                         : null;
                 if (taken != null && repository.commits().isFirstParentAncestor(taken, commit)) {
-                    found.add(0, new Rollback(repository, taken, commit));
+                    found.add(0, new FolderRollback(repository, taken, commit));
                 }
             }
         }
@@ -94,7 +94,7 @@ final class Base {
             return null;
         }
         Application application = applied.application();
-        for (Rollback each : takeBacks) {
+        for (FolderRollback each : takeBacks) {
             application = each.of(application);
         }
         return application;

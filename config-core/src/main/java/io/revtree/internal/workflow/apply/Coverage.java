@@ -12,7 +12,7 @@ import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.PathPattern;
 import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -250,7 +250,7 @@ public final class Coverage {
         return routes.stream().anyMatch(route -> other.routes.stream().anyMatch(route::overlaps));
     }
 
-    Position at(NodePlace place) {
+    Position at(LazyPath place) {
         return place.isRoot() ? start() : at(place.parent()).below(place.field(), place.key());
     }
 

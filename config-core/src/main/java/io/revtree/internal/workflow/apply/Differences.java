@@ -12,8 +12,8 @@ import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.util.collection.EditOwner;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.internal.workflow.apply.Coverage.Position;
@@ -96,7 +96,7 @@ final class Differences {
             return ByteString.copyFrom(node.own());
         }
         Node next = node.withOwn(Canonical.encode(node.shape(), sealed.toByteArray()));
-        former.link(new NodePair(NodePlace.of(root, Coverage.path(way)), node, next));
+        former.link(new NodePair(LazyPath.of(root, Coverage.path(way)), node, next));
         return ByteString.copyFrom(next.own());
     }
 

@@ -28,7 +28,7 @@ import io.revtree.internal.tree.merge.ThreeWayMerge.Merged;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeDiff;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.internal.util.memory.PagedList;
 import io.revtree.internal.workflow.apply.Contents.Snapshot;
@@ -59,13 +59,13 @@ final class FolderMerge {
     private final List<Snapshot> bases;
     private final Tree files;
     private final ByteString formerTexts;
-    private final List<Sides> candidates;
+    private final List<FolderSides> candidates;
 
     /** The sides with the first candidate. They have the next base, also where the files win everywhere. */
-    private final Sides fromBase;
+    private final FolderSides fromBase;
 
     /** The sides that are merged. */
-    private final Sides sides;
+    private final FolderSides sides;
 
     /** The bases of the other folders; null until a node is to be removed. */
     private @Nullable List<Snapshot> otherFolders;
@@ -104,12 +104,12 @@ final class FolderMerge {
         DeepContent content = new DeepContent(
                 repository.schemas().read(repository.schemas().next(schema)).deepTypes());
         this.candidates = bases.stream()
-                .map(base -> new Sides(tree, base, given.with(files), options, content, this::isInOtherFolder))
+                .map(base -> new FolderSides(tree, base, given.with(files), options, content, this::isInOtherFolder))
                 .toList();
         this.fromBase = candidates.get(0);
         // The files win everywhere if the tree has no changes against the base.
         this.sides = options.isExact()
-                ? new Sides(
+                ? new FolderSides(
                         tree,
                         new Snapshot(tree, coverage, ByteString.EMPTY),
                         given.with(files),
@@ -120,7 +120,7 @@ final class FolderMerge {
     }
 
     /** Returns whether another folder has applied a node, which has a file of its own in one of the two. */
-    private boolean isInOtherFolder(NodePlace place) {
+    private boolean isInOtherFolder(LazyPath place) {
         if (otherFolders == null) {
             otherFolders = recorded.ofOtherFolders().stream()
                     .filter(other ->
@@ -152,14 +152,14 @@ final class FolderMerge {
         return result;
     }
 
-    private Merged merged(Sides from, Function<Conflict, MergeChoice> decide) {
+    private Merged merged(FolderSides from, Function<Conflict, MergeChoice> decide) {
         return merger.of(from.bases(), head.tree(), from.files(), decide);
     }
 
     /** The effect of the files from one base: the merged tree, and the places of conflicts and of removals that are not made. */
     private record Effect(Tree tree, Set<String> open) {}
 
-    private Effect effect(Sides from) {
+    private Effect effect(FolderSides from) {
         Merged merged = merged(from, ThreeWayMerge.UNDECIDED);
         Set<String> open = new HashSet<>(from.removals());
         merged.conflicts().forEach(conflict -> open.add((conflict.path() + " " + conflict.field()).strip()));

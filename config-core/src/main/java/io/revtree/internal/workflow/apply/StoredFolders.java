@@ -17,7 +17,7 @@ import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.util.thread.Retries;
@@ -127,7 +127,7 @@ public final class StoredFolders implements Folders {
      */
     public void takenBack(String branch, CommitObject taken, CommitObject by) {
         ByteString id = FolderRecords.bytes(taken.id());
-        Rollback rollback = new Rollback(repository, taken, by);
+        FolderRollback rollback = new FolderRollback(repository, taken, by);
         for (String name : FolderRecords.names(repository, HeadRef.PREFIX)) {
             FolderRecords records = new FolderRecords(repository, name);
             records.settle();
@@ -179,7 +179,7 @@ public final class StoredFolders implements Folders {
 
     /** Moves an export to the head of a branch that has sealed its secrets anew; to that of the main branch, if that has the export. */
     private void followSchema(FolderRecords records, Export export, Map<String, CommitObject> heads) {
-        Stream.concat(Stream.ofNullable(heads.get(Settings.BRANCH)), heads.values().stream())
+        Stream.concat(Stream.ofNullable(heads.get(TreeSettings.BRANCH)), heads.values().stream())
                 .filter(head -> repository.commits().descendsFrom(head, export.anchor()))
                 .findFirst()
                 .filter(head -> !sealsAlike(export.anchor(), head))

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *   <li>{@link Recorder} writes a record, and tags that hold history, before each try of the commit goes out.
  *   <li>{@link Whereabouts} tells any process whether it has landed, however late that process comes.
  *   <li>{@link Settler} decides by a transaction on the record, for a caller or for the {@link Keeper}.
- *   <li>{@link TakeBack} commits the tree that {@link WayBack} computes. Then the record ends, and its tags are deleted.
+ *   <li>{@link RollbackAttempt} commits the tree that {@link RollbackTree} computes. Then the record ends, and its tags are deleted.
  * </ol>
  */
 public final class Deadlines {
@@ -29,7 +29,7 @@ public final class Deadlines {
     private final Keeper keeper;
 
     /** Lets the commits of some branches have deadlines. */
-    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, TakeBackListener listener) {
+    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, RollbackListener listener) {
         this.repository = repository;
         this.records = new DeadlineRecords(repository);
         this.countdowns = new Countdowns(repository);
@@ -42,7 +42,7 @@ public final class Deadlines {
 
     /** Returns the requests of one caller. */
     public Confirmations of(String caller, VisibleCommits visible) {
-        return new Requests(repository, records, countdowns, settler, keeper, caller, visible);
+        return new DeadlineRequests(repository, records, countdowns, settler, keeper, caller, visible);
     }
 
     /** Keeps all deadlines of the tree until the registration is closed. */

@@ -9,10 +9,10 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.Moves;
 import io.revtree.internal.tree.walk.NodePair;
-import io.revtree.internal.tree.walk.NodePlace;
 import io.revtree.internal.tree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ record OmittedMoves(
     }
 
     private String key(ConfigPath path) {
-        NodePlace place = NodePlace.of(before.context().rootType(), path);
+        LazyPath place = LazyPath.of(before.context().rootType(), path);
         return place.field().key().reference(Objects.requireNonNull(place.key()));
     }
 }

@@ -27,9 +27,9 @@ record Round(long beganNanos, List<Entry> all, List<Entry> landed, List<Entry> l
         Whereabouts whereabouts = new Whereabouts(repository);
         for (Entry entry : round.open()) {
             try {
-                Whereabouts.Place place = whereabouts.of(entry);
-                if (place != Whereabouts.Place.ABSENT) {
-                    (place == Whereabouts.Place.LANDED ? round.landed : round.lapsed).add(entry);
+                Whereabouts.Location place = whereabouts.of(entry);
+                if (place != Whereabouts.Location.ABSENT) {
+                    (place == Whereabouts.Location.LANDED ? round.landed : round.lapsed).add(entry);
                 }
             } catch (RuntimeException e) {
                 if (Settler.isPassing(e)) {

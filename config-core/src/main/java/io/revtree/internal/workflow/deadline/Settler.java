@@ -43,7 +43,7 @@ final class Settler {
     private final Countdowns countdowns;
     private final Branches branches;
     private final Ledgers ledgers;
-    private final TakeBackListener listener;
+    private final RollbackListener listener;
     private final Endings endings;
 
     Settler(
@@ -52,7 +52,7 @@ final class Settler {
             Countdowns countdowns,
             Branches branches,
             Ledgers ledgers,
-            TakeBackListener listener,
+            RollbackListener listener,
             Endings endings) {
         this.repository = repository;
         this.records = records;
@@ -142,7 +142,7 @@ final class Settler {
     /** Carries out the decision of a record, if there is one to carry out. A lasting fault is recorded, and then thrown. */
     @Nullable
     Entry carryOut(Entry entry) {
-        TakeBack back = null;
+        RollbackAttempt back = null;
         try {
             if (entry.getState() == State.CONFIRMING) {
                 return end(entry, State.CONFIRMED, addMerge(entry));
@@ -150,7 +150,7 @@ final class Settler {
                 return entry;
             }
             CommitObject target = commit(entry);
-            back = new TakeBack(repository, records, branches.open(entry.getBranch()), entry, target);
+            back = new RollbackAttempt(repository, records, branches.open(entry.getBranch()), entry, target);
             // A rollback is never refused for the memory of the request that asks for it.
             CommitObject result = WorkMemory.call(null, back::run);
             if (result == null) {

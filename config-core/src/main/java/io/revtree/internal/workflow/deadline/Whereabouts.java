@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** One look at the branches that tells whether the commits of records have landed. The records must have been read before it. Not thread-safe. */
 final class Whereabouts {
     /** The place of a recorded commit. */
-    enum Place {
+    enum Location {
         /** The branch has the commit. */
         LANDED,
         /** The commit can still land, or return with a deleted branch. */
@@ -32,24 +32,24 @@ final class Whereabouts {
         this.commits = repository.commits();
     }
 
-    Place of(Entry entry) {
+    Location of(Entry entry) {
         HeadRef head = heads.computeIfAbsent(entry.getBranch(), this::readHead).orElse(null);
         if (head != null
                 && head.sequence() >= entry.getSequence()
                 && has(commits, commits.read(head.commit()), entry)) {
-            return Place.LANDED;
+            return Location.LANDED;
         }
         if (head != null && head.birth() == entry.getBirth()) {
-            return head.sequence() < entry.getSequence() ? Place.ABSENT : Place.LAPSED;
+            return head.sequence() < entry.getSequence() ? Location.ABSENT : Location.LAPSED;
         }
         for (DeletedBranch deleted : repository.deletedBranches()) {
             if (deleted.name().equals(entry.getBranch())
                     && has(commits, commits.read(deleted.commit().id().blob()), entry)) {
-                return Place.ABSENT;
+                return Location.ABSENT;
             }
         }
         // A branch that was brought back meanwhile is not listed as deleted.
-        return readHead(entry.getBranch()).equals(Optional.ofNullable(head)) ? Place.LAPSED : Place.ABSENT;
+        return readHead(entry.getBranch()).equals(Optional.ofNullable(head)) ? Location.LAPSED : Location.ABSENT;
     }
 
     /** Returns whether a head has the commit of a record along its first parents. */

@@ -10,7 +10,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.walk.NodePlace;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.ledger.LedgerProtos.Cursor;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
@@ -125,7 +125,7 @@ final class CommitState {
             return List.of();
         }
         return new NodeWalk(types, type -> true)
-                .from(NodePlace.of(types, path), node)
+                .from(LazyPath.of(types, path), node)
                 .flatMap(place -> ruled.referencesFrom(ConfigPath.parse(place.toString())).stream())
                 .map(Reference::target)
                 .distinct()

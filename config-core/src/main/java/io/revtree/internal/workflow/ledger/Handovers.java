@@ -141,7 +141,7 @@ final class Handovers {
 
     private Pending.Builder due(String path) {
         Pending.Builder row = row(path);
-        return row.hasOpen() ? row : Comparison.dueAtOnce(row);
+        return row.hasOpen() ? row : HeadComparison.dueAtOnce(row);
     }
 
     private Pending.Builder row(String path) {

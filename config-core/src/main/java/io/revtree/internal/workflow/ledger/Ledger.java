@@ -168,7 +168,7 @@ public final class Ledger {
                                 .setMovedFrom(old.getMovedFrom())
                                 .addAllStrays(old.getStraysList());
                     }
-                    records.putPending(path, Comparison.setRemoved(due, old != null && old.getRemoved()));
+                    records.putPending(path, HeadComparison.setRemoved(due, old != null && old.getRemoved()));
                 });
     }
 
@@ -229,7 +229,7 @@ public final class Ledger {
     public Agenda edit(boolean savesCursor, Consumer<LedgerEdit> edits) {
         repository.checkOpen();
         BranchHead fresh = refresh();
-        AtomicReference<@Nullable Comparison> last = new AtomicReference<>();
+        AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
         Tree committed = side.commitIfExists(
                 tree -> {
                     Records records = new Records(tree);
@@ -237,7 +237,7 @@ public final class Ledger {
                     if (savesCursor) {
                         records.saveCursor();
                     }
-                    Comparison comparison = compare(records, fresh);
+                    HeadComparison comparison = compare(records, fresh);
                     edits.accept(new LedgerEdit(this, records, comparison));
                     last.set(comparison);
                     return records.toTree();
@@ -253,7 +253,7 @@ public final class Ledger {
     /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
     public boolean isSettled(Agenda agenda, boolean savesCursor) {
         BlobId head = agenda.head().commit().id();
-        boolean isSaved = agenda.records().header().getCursor().getCommit().equals(Comparison.bytes(head));
+        boolean isSaved = agenda.records().header().getCursor().getCommit().equals(HeadComparison.bytes(head));
         if ((savesCursor && !isSaved)
                 || agenda.records().header().getIncomplete()
                 || !refresh().commit().id().equals(head)) {
@@ -278,12 +278,12 @@ public final class Ledger {
     }
 
     /** Moves the cursor of records to a head, or to a newer one if the records are ahead of it. */
-    Comparison compare(Records records, BranchHead head) {
+    HeadComparison compare(Records records, BranchHead head) {
         CommitState state = stateOf(head);
         if (records.header().hasCursor() && !state.continues(records.header().getCursor())) {
             state = stateOf(refresh());
         }
-        Comparison comparison = new Comparison(repository, records, state, merges);
+        HeadComparison comparison = new HeadComparison(repository, records, state, merges);
         comparison.run(recent::get);
         return comparison;
     }

@@ -30,12 +30,12 @@ public final class LedgerEdit {
 
     private final Ledger ledger;
     private final Records records;
-    private final Comparison comparison;
+    private final HeadComparison comparison;
     private final Header.Builder header;
     private final CommitState head;
     private final long now;
 
-    LedgerEdit(Ledger ledger, Records records, Comparison comparison) {
+    LedgerEdit(Ledger ledger, Records records, HeadComparison comparison) {
         this.ledger = ledger;
         this.records = records;
         this.comparison = comparison;
@@ -116,7 +116,7 @@ public final class LedgerEdit {
                 .setCommit(
                         call.isRemoved()
                                 ? ByteString.EMPTY
-                                : Comparison.bytes(head.commit().id()));
+                                : HeadComparison.bytes(head.commit().id()));
         records.putPending(
                 path,
                 pending.setOpen(open)
@@ -162,7 +162,7 @@ public final class LedgerEdit {
         if (call.isRemoved()
                 && (old.getOpen().getAgain() || (isMove && old.getMovedTo().isEmpty()))) {
             // The path keeps its device and its states: for a retry, or because the move that spared the device is off.
-            records.putPending(path, Comparison.dueAtOnce(old.toBuilder().clearOpen()));
+            records.putPending(path, HeadComparison.dueAtOnce(old.toBuilder().clearOpen()));
             return;
         }
         if (call.isRemoved() && !isMove && old.getLeft() > 0 && header.getAdded() >= old.getLeft()) {
@@ -193,7 +193,8 @@ public final class LedgerEdit {
             result = digests(call)
                     .setApplied(Applied.newBuilder()
                             .setState(call.content())
-                            .setCommit(Comparison.bytes(call.state().commit().id()))
+                            .setCommit(
+                                    HeadComparison.bytes(call.state().commit().id()))
                             .setTime(now));
         }
         boolean isSame = head.isSameFor(path, result);
@@ -251,7 +252,7 @@ public final class LedgerEdit {
                 || !call.destination().equals(old.getMovedTo())
                 || (old.getTakeBack() > 0 && old.getTakeBack() >= firstAfter(call))) {
             comparison.hurry(pending, call.path(), result, firstAfter(call));
-            Comparison.dueAtOnce(pending);
+            HeadComparison.dueAtOnce(pending);
         } else if (backoff == null) {
             pending.setWaits(true);
         } else {
@@ -340,7 +341,7 @@ public final class LedgerEdit {
 
     /** Makes a target due at once, whatever the tree does next and however its open call ends. */
     void makeDue(String path) {
-        Pending.Builder pending = Comparison.dueAtOnce(uncertain(path));
+        Pending.Builder pending = HeadComparison.dueAtOnce(uncertain(path));
         if (pending.hasOpen()) {
             pending.getOpenBuilder().setAgain(true);
         }

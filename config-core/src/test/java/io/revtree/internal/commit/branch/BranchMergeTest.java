@@ -13,8 +13,8 @@ import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class BranchMergeTest {
 
     private final FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
-    private final Repository repository = new TreeOpener(store, Settings.standard())
+    private final Repository repository = new TreeOpener(store, TreeSettings.standard())
             .create(
                     TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE),
                     Voltha.newBuilder().setVersion("1").build());

@@ -9,8 +9,8 @@ import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.util.thread.Retries;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 class BranchTest {
 
     private final FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
-    private final Repository repository = new TreeOpener(store, Settings.standard())
+    private final Repository repository = new TreeOpener(store, TreeSettings.standard())
             .create(TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE), Voltha.getDefaultInstance());
     private final Branches branches = new Branches(repository, CommitFollower.NONE);
     private final Branch main = branches.open("main");
@@ -52,7 +52,7 @@ class BranchTest {
         store.close();
     }
 
-    private static Repository open(KvStore store, Settings settings) {
+    private static Repository open(KvStore store, TreeSettings settings) {
         return new TreeOpener(store, settings).load(TreeSchema.compile(Voltha.getDefaultInstance(), Declarations.NONE));
     }
 
@@ -115,7 +115,7 @@ class BranchTest {
                 return landed;
             }
         };
-        branch[0] = new Branches(open(slowToAnswer, Settings.standard()), CommitFollower.NONE).open("main");
+        branch[0] = new Branches(open(slowToAnswer, TreeSettings.standard()), CommitFollower.NONE).open("main");
         Draft draft = branch[0].commit(info(), head -> add(head, "a"));
         assertThat(seen).containsExactly(draft.next());
     }
@@ -135,7 +135,7 @@ class BranchTest {
 
     @Test
     void aRefreshThatReadAnOlderHeadDoesNotReplaceANewerOne() {
-        Branch other = new Branches(open(store, Settings.standard()), CommitFollower.NONE).open("main");
+        Branch other = new Branches(open(store, TreeSettings.standard()), CommitFollower.NONE).open("main");
         commit(other, "theirs");
         store.before(Call.READ_BLOBS, 1, () -> {
             commit(other, "more");
@@ -148,7 +148,7 @@ class BranchTest {
     @Test
     void anInterruptedLeaderStillFindsOutWhetherItsCommitLanded() {
         store.before(Call.PUBLISH, 1, () -> Thread.currentThread().interrupt());
-        Branch branch = new Branches(open(new InterruptibleStore(store), Settings.standard()), CommitFollower.NONE)
+        Branch branch = new Branches(open(new InterruptibleStore(store), TreeSettings.standard()), CommitFollower.NONE)
                 .open("main");
         CommitObject landed = commit(branch, "x");
         assertThat(Thread.interrupted()).as("the interrupt stays set").isTrue();
@@ -181,7 +181,7 @@ class BranchTest {
 
     @Test
     void aCommitThatAlwaysLosesTheHeadEndsAtItsTimeout() {
-        Settings shortTimeout = Settings.standard().withCommitTimeout(Duration.ofMillis(50));
+        TreeSettings shortTimeout = TreeSettings.standard().withCommitTimeout(Duration.ofMillis(50));
         Branch branch = new Branches(open(store, shortTimeout), CommitFollower.NONE).open("main");
         AtomicInteger others = new AtomicInteger();
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -247,7 +247,7 @@ class BranchTest {
     @Test
     void aLeaderStopsRetryingAtTheCommitTimeout() {
         SlowFailingStore slow = new SlowFailingStore(store);
-        Repository impatient = open(slow, Settings.standard().withCommitTimeout(Duration.ofMillis(50)));
+        Repository impatient = open(slow, TreeSettings.standard().withCommitTimeout(Duration.ofMillis(50)));
         Branch branch = new Branches(impatient, CommitFollower.NONE).open("main");
         assertThatThrownBy(() -> branch.commit(info(), head -> add(head, "a")))
                 .isInstanceOf(StoreUnavailableException.class)

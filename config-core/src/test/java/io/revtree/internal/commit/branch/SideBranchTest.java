@@ -10,8 +10,8 @@ import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Settings;
 import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Note;
@@ -50,7 +50,7 @@ class SideBranchTest {
 
     /** Opens the side branch as another process would. */
     private static SideBranch open(KvStore store) {
-        return open(new TreeOpener(store, Settings.standard()).load(null));
+        return open(new TreeOpener(store, TreeSettings.standard()).load(null));
     }
 
     private static SideBranch open(Repository repository) {
@@ -208,7 +208,7 @@ class SideBranchTest {
 
     @Test
     void theChecksOfTheProgramDoNotApply() {
-        Settings refusing = Settings.standard().withCheck((commit, schemas, out) -> {
+        TreeSettings refusing = TreeSettings.standard().withCheck((commit, schemas, out) -> {
             throw new IllegalStateException("refused");
         });
 

@@ -60,7 +60,7 @@ class CostTest {
                 for (int i = 0; i < updates; i++) {
                     Key key = keys.get(random.nextInt(keys.size()));
                     ProllyMap<TestValue> next =
-                            map.apply(List.of(new Edit<>(key, TestValue.of(RECORDS + i, RECORD_BYTES))));
+                            map.apply(List.of(new MapEdit<>(key, TestValue.of(RECORDS + i, RECORD_BYTES))));
                     ObjectBatch batch = new ObjectBatch();
                     next.collectNew(map, batch);
                     batch.stored();
@@ -86,7 +86,7 @@ class CostTest {
             for (int i = 0; i < rounds; i++) {
                 Key key = TestMaps.key(i % 2 == 0 ? 20_000 + i : i, 1);
                 ProllyMap<TestValue> next =
-                        map.apply(List.of(new Edit<>(key, i % 2 == 0 ? TestValue.of(i, RECORD_BYTES) : null)));
+                        map.apply(List.of(new MapEdit<>(key, i % 2 == 0 ? TestValue.of(i, RECORD_BYTES) : null)));
                 int written = bench.write(next, map).size();
                 most = Math.max(most, written);
                 mean += written / (double) rounds;
@@ -215,7 +215,7 @@ class CostTest {
             Random random = new Random(1);
             bench.write(map, null);
             for (int i = 0; i < 50; i++) {
-                next = map.apply(List.of(new Edit<>(TestMaps.key(random.nextInt(2_000), 1), TestValue.of(i, 40))));
+                next = map.apply(List.of(new MapEdit<>(TestMaps.key(random.nextInt(2_000), 1), TestValue.of(i, 40))));
                 bench.write(next, map);
                 map = next;
             }

@@ -148,14 +148,14 @@ class ProllyMapTest {
             ProllyMap<TestValue> map = bench.empty();
             for (Key key : order) {
                 Key passing = script.keys.key(random.nextInt(script.keys.count));
-                map = map.apply(List.of(new Edit<>(passing, TestValue.of(99, 20))));
-                map = map.apply(List.of(new Edit<>(key, TestValue.of(7, 3))));
-                map = map.apply(List.of(new Edit<>(passing, null)));
-                map = map.apply(List.of(new Edit<>(key, null)));
+                map = map.apply(List.of(new MapEdit<>(passing, TestValue.of(99, 20))));
+                map = map.apply(List.of(new MapEdit<>(key, TestValue.of(7, 3))));
+                map = map.apply(List.of(new MapEdit<>(passing, null)));
+                map = map.apply(List.of(new MapEdit<>(key, null)));
             }
             assertThat(map.isEmpty()).isTrue();
             for (Key key : order) {
-                map = map.apply(List.of(new Edit<>(key, model.get(key))));
+                map = map.apply(List.of(new MapEdit<>(key, model.get(key))));
             }
             assertThat(TestMaps.identity(map)).isEqualTo(TestMaps.identity(bench.of(model)));
         }

@@ -65,8 +65,8 @@ final class TestMaps implements AutoCloseable {
 
     /** Applies edits: keys with values, or with null to remove them. */
     static ProllyMap<TestValue> apply(ProllyMap<TestValue> map, NavigableMap<Key, @Nullable TestValue> edits) {
-        List<Edit<TestValue>> list = new ArrayList<>();
-        edits.forEach((key, value) -> list.add(new Edit<>(key, value)));
+        List<MapEdit<TestValue>> list = new ArrayList<>();
+        edits.forEach((key, value) -> list.add(new MapEdit<>(key, value)));
         return map.apply(list);
     }
 
@@ -86,13 +86,13 @@ final class TestMaps implements AutoCloseable {
         if (map.isEmpty()) {
             return empty();
         }
-        if (map.rootPlace() instanceof RootPlace.Inside inside) {
+        if (map.rootPlace() instanceof RootLocation.Inside inside) {
             byte[] body = inside.body();
             assertThat(ProllyMap.linksTakenBy(body, 0, body.length))
                     .isEqualTo(inside.links().size());
             return ProllyMap.inside(loader, body, 0, body.length, inside.links());
         }
-        return ProllyMap.linked(loader, ((RootPlace.Linked) map.rootPlace()).id());
+        return ProllyMap.linked(loader, ((RootLocation.Linked) map.rootPlace()).id());
     }
 
     static NavigableMap<Key, TestValue> content(ProllyMap<TestValue> map) {
@@ -124,10 +124,10 @@ final class TestMaps implements AutoCloseable {
         if (map.isEmpty()) {
             return "empty";
         }
-        return map.rootPlace() instanceof RootPlace.Inside inside
+        return map.rootPlace() instanceof RootLocation.Inside inside
                 ? List.of(
                         BlobId.of(new byte[32]), new String(inside.body(), StandardCharsets.ISO_8859_1), inside.links())
-                : ((RootPlace.Linked) map.rootPlace()).id();
+                : ((RootLocation.Linked) map.rootPlace()).id();
     }
 
     /** Returns the ids of all objects of a map, by a walk over every chunk. */

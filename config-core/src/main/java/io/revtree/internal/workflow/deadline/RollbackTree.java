@@ -1,0 +1,265 @@
+package io.revtree.internal.workflow.deadline;
+
+import io.revtree.Conflict;
+import io.revtree.MergeChoice;
+import io.revtree.MergePolicy;
+import io.revtree.PrunedRevisionException;
+import io.revtree.SchemaMismatchException;
+import io.revtree.internal.check.secrets.CommitKeys;
+import io.revtree.internal.check.secrets.SecretMerge;
+import io.revtree.internal.commit.branch.Branch;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.merge.MergeSettings;
+import io.revtree.internal.tree.node.NodeChange;
+import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.node.TreeDiff;
+import io.revtree.internal.tree.object.ObjectBatch;
+import io.revtree.store.BlobId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tree of a branch without the change of one commit. Not thread-safe.
+ *
+ * <p>A revert is not enough. It would undo a value that somebody has set away and back again, and return to a value whose own commit
+ * was taken back. So history is replayed:
+ *
+ * <ol>
+ *   <li>Go back to the parent of the commit, and further to that of each commit that was taken back on the way.
+ *   <li>Go forward again. Skip the commits that were taken back and those that did so. Each other commit wins where it meets the
+ *       difference that this leaves, unless it only seals secrets anew.
+ *   <li>Do that twice, with the commit and without it. The difference of the two results is applied to the head.
+ * </ol>
+ *
+ * <p>Each commit since then is read, in batches. Only one that meets the difference costs a merge.
+ */
+final class RollbackTree {
+    private static final int BATCH_COMMITS = 512;
+
+    private final Repository repository;
+    private final Branch branch;
+    private final CommitObject target;
+    private final BlobId schema;
+    private final TreeContext types;
+    private final SecretMerge merger;
+
+    /** The sequences of the commits that were taken back. */
+    private final Set<Long> takenBack = new HashSet<>();
+
+    private final Set<Long> skipped = new HashSet<>();
+    private final Listing stays = new Listing();
+    private Map<BlobId, BranchHead> drafts = Map.of();
+    private Commits commits;
+
+    /** The newest commit that was replayed; null before the first walk. */
+    private @Nullable CommitObject reached;
+
+    private @Nullable CommitObject done;
+    private @Nullable Replay with;
+    private @Nullable Replay without;
+
+    /** The change of the commit itself. */
+    private @Nullable Replay own;
+
+    /** Prepares for heads with a schema. Its types are used even if the program lacks some, so that all fields merge one by one. */
+    RollbackTree(Repository repository, Branch branch, CommitObject target, BlobId schema) {
+        this.repository = repository;
+        this.branch = branch;
+        this.target = target;
+        this.schema = schema;
+        this.types = repository.storedContext(schema);
+        this.commits = repository.commits();
+        // With a key, the list of what stays would tell a writer whether a guess equals the old secret.
+        SecretMerge usual = repository.merger(schema, CommitKeys.NONE);
+        this.merger = new SecretMerge(
+                new MergeSettings(MergePolicy.FIELDS, usual.settings().schema()),
+                usual.secrets(),
+                CommitKeys.NONE,
+                List::of);
+    }
+
+    /**
+     * Replays history up to a head, which may be a draft. Returns false if that takes a new instance: the head has another schema, does
+     * not follow the last one, or another commit was taken back in between.
+     */
+    boolean advanceTo(BranchHead head) {
+        drafts = branch.unpublishedHeads();
+        commits = repository.commits().with(branch.unpublished());
+        CommitObject from = reached;
+        if (!head.commit().schema().equals(schema)
+                || (from != null && !commits.isFirstParentAncestor(from, head.commit()))) {
+            return false;
+        }
+        if (done != null) {
+            return true;
+        }
+
+        // 1. Go back, and keep the newest commit of each batch.
+        List<CommitObject> batches = new ArrayList<>();
+        long start = from == null ? target.sequence() - 1 : from.sequence();
+        CommitObject first = head.commit();
+        Iterator<CommitObject> back = commits.firstParents(head.commit()).iterator();
+        for (long count = 0; first.sequence() > start && back.hasNext(); count++) {
+            first = back.next();
+            if (count % BATCH_COMMITS == 0) {
+                batches.add(first);
+            }
+            if (first.takesBack() == target.sequence()) {
+                done = first;
+                reached = first;
+                return true;
+            } else if (first.takesBack() > 0 && first.sequence() > start) {
+                if (from != null) {
+                    return false;
+                }
+                takenBack.add(first.takesBack());
+                start = Math.min(start, first.takesBack() - 1);
+            }
+        }
+
+        // 2. Go forward.
+        if (from == null) {
+            Tree tree = tree(first);
+            without = new Replay(merger, tree, tree);
+            with = takenBack.isEmpty() ? null : without;
+        }
+        reached = first;
+        Collections.reverse(batches);
+        batches.forEach(this::replayUntil);
+        if (own == null) {
+            throw new PrunedRevisionException("commit " + target.id() + " is not on branch '" + branch.name()
+                    + "', or its parent was pruned; restore the wanted values, and confirm it");
+        }
+        return true;
+    }
+
+    /** Returns the sequence up to which history is replayed. */
+    long sequence() {
+        return Objects.requireNonNull(reached).sequence();
+    }
+
+    /** Returns the commit that has taken the target back already; null if there is none. */
+    @Nullable
+    CommitObject done() {
+        return done;
+    }
+
+    /** Returns the places at which later commits have changed the target's change. */
+    Listing stays() {
+        return stays;
+    }
+
+    /** Returns the tree for the head of the last {@link #advanceTo}, with that head's types. */
+    Tree treeFor(BranchHead head) {
+        Tree now = branch.treeOf(head, types);
+        Replay replay = Objects.requireNonNull(without);
+        // A conflict here is with what an earlier way back has left: the edit of a hook, or a secret that was sealed
+        // anew.
+        Tree replayed = with == null
+                ? replay.at(now)
+                : replay.carried(with.at(now), replay.at(now), now, conflict -> MergeChoice.THEIRS);
+        // Old secrets take the texts that a resealing has given them since.
+        Tree next = repository
+                .merger(schema, CommitKeys.NONE, branch.head().commit())
+                .carried(now, replayed);
+        try {
+            return next.in(head.tree().context(), branch.head().tree());
+        } catch (SchemaMismatchException e) {
+            // The program lacks changed children, and can hold such ones only from the store.
+            writeAhead(next);
+            return next.in(head.tree().context());
+        }
+    }
+
+    /** Writes the new objects of a tree. A collection that could delete them changes the head, so that the commit is drafted again. */
+    private void writeAhead(Tree tree) {
+        ObjectBatch batch = repository.newBatch();
+        tree.collectNew(branch.head().tree().in(types), batch);
+        repository.store().limits().cut(batch.blobs()).forEach(repository.store()::writeBlobs);
+    }
+
+    private void replayUntil(CommitObject newest) {
+        CommitObject oldest = Objects.requireNonNull(reached);
+        List<CommitObject> line = new ArrayList<>();
+        Iterator<CommitObject> back =
+                commits.firstParents(newest, oldest.sequence(), newest.sequence() - oldest.sequence() + 1);
+        while (back.hasNext() && (line.isEmpty() || line.get(line.size() - 1).sequence() > oldest.sequence())) {
+            line.add(back.next());
+        }
+        Collections.reverse(line);
+
+        // The changes of a batch are read together. Their verdicts hold until a commit alters the difference.
+        List<Integer> steps = IntStream.range(1, line.size()).boxed().toList();
+        Replay judgedBy = without;
+        var verdicts = repository.reader().together(steps, i -> meets(line.get(i - 1), line.get(i)));
+        for (int i : steps) {
+            replay(line.get(i - 1), line.get(i), without != judgedBy || !Boolean.FALSE.equals(verdicts.get(i - 1)));
+        }
+        reached = newest;
+    }
+
+    private void replay(CommitObject parent, CommitObject commit, boolean mayMeet) {
+        // A commit behind pruned ones stands for these too, so it cannot be left out.
+        boolean isWhole = parent.sequence() == commit.sequence() - 1;
+        boolean isTarget = isWhole && commit.id().equals(target.id());
+        boolean isSkipped = isWhole && (takenBack.contains(commit.sequence()) || skipped.contains(commit.takesBack()));
+        if (!isTarget && !isSkipped && !(mayMeet && meets(parent, commit))) {
+            return;
+        }
+        Tree before = tree(parent);
+        Tree after = tree(commit);
+        MergeChoice winner = commit.isSchemaUpgrade() ? MergeChoice.THEIRS : MergeChoice.OURS;
+        if (isSkipped) {
+            skipped.add(commit.sequence());
+        }
+        if (isTarget) {
+            own = new Replay(merger, after, before);
+        }
+        if (with != null) {
+            with = isSkipped ? with.skipping(before, after, commit) : with.following(before, after, conflict -> winner);
+        }
+        Replay replay = Objects.requireNonNull(without);
+        without = isSkipped || isTarget
+                ? replay.skipping(before, after, commit)
+                : replay.following(
+                        before, after, conflict -> winner == MergeChoice.OURS ? stay(conflict, commit) : winner);
+    }
+
+    private MergeChoice stay(Conflict conflict, CommitObject commit) {
+        if (own != null && own.isMetBy(conflict)) {
+            stays.add((conflict.path() + " " + conflict.field()).strip() + " ("
+                    + commit.id().toString().substring(0, 12) + " by " + commit.author() + ")");
+        }
+        return MergeChoice.OURS;
+    }
+
+    private boolean meets(CommitObject parent, CommitObject commit) {
+        Replay one = Objects.requireNonNull(without);
+        Replay other = with;
+        AtomicBoolean meets = new AtomicBoolean();
+        TreeDiff.between(tree(parent), tree(commit), (NodeChange change) -> {
+            if (one.isMetBy(change) || (other != null && other.isMetBy(change))) {
+                meets.set(true);
+            }
+        });
+        return meets.get();
+    }
+
+    private Tree tree(CommitObject commit) {
+        BranchHead draft = drafts.get(commit.id());
+        return draft == null ? Tree.load(types, commit.root(), commit.schema()) : branch.treeOf(draft, types);
+    }
+}

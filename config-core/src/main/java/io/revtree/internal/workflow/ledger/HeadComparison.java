@@ -1,0 +1,341 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.FaultKind;
+import io.revtree.PrunedRevisionException;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.ledger.LedgerProtos.Cursor;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
+import io.revtree.store.BlobId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The comparison of a reconciler's records with the head of its branch, which decides what is due. For one use by one thread.
+ *
+ * <p>The records are true for one commit, the <em>cursor</em>: a target that is not pending has there the digests of its last
+ * successful call. So only the difference from the cursor to the head needs a look. All targets are compared if the cursor is gone
+ * or the schema has changed. Any process may do this, in a transaction or only in memory.
+ */
+final class HeadComparison {
+
+    private static final int READ_AT_ONCE = 256;
+
+    private final Repository repository;
+    private final Records records;
+    private final Timeline timeline;
+    private final CommitState head;
+    private final Cursor cursor;
+    private final Resealer resealer;
+    private final TargetPattern pattern;
+    private final Lineage lineage;
+
+    private final boolean continues;
+
+    /** The targets that were removed between the two calls of a move, unless they have moved on. */
+    private final Map<String, String> lostArrivals = new TreeMap<>();
+
+    /** The targets whose nodes are back before their removals have succeeded, or are new on a branch that was reset. */
+    private final List<String> appeared = new ArrayList<>();
+
+    HeadComparison(Repository repository, Records records, CommitState head, Ledger.Merges merges) {
+        this.repository = repository;
+        this.records = records;
+        this.timeline = new Timeline(repository, head);
+        this.head = head;
+        this.cursor = records.header().getCursor();
+        this.continues = head.continues(cursor);
+        this.resealer = new Resealer(repository, timeline);
+        this.pattern = TargetPattern.parse(records.header().getPattern());
+        this.lineage = new Lineage(repository, pattern, head, merges);
+    }
+
+    CommitState head() {
+        return head;
+    }
+
+    Resealer resealer() {
+        return resealer;
+    }
+
+    /**
+     * Moves the cursor to the head.
+     *
+     * @param known returns the state of a commit if it is in memory
+     */
+    void run(Function<BlobId, @Nullable CommitState> known) {
+        CommitObject commit = head.commit();
+        Cursor next = Cursor.newBuilder()
+                .setCommit(bytes(commit.id()))
+                .setSequence(commit.sequence())
+                .setSchema(bytes(commit.schema()))
+                .setBirth(head.birth())
+                .build();
+        if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
+            pattern.check(head.tree()); // without targets, it may name a field that its program has not stored yet
+        }
+        boolean isRepaired = records.header().getIncomplete() && ReadableTargets.list(pattern, head.tree(), path -> {});
+        if (next.equals(cursor) && !isRepaired) {
+            return;
+        }
+        if (!continues) {
+            records.forgetSequences();
+        }
+        boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
+        Set<String> affected = keepsSchema && !isRepaired ? affected(known) : null;
+        if (affected == null) {
+            compareAll(keepsSchema);
+        } else {
+            compareSome(List.copyOf(affected));
+        }
+        appeared.forEach(this::countAsAdded);
+        if (affected == null || !affected.isEmpty()) {
+            followMoves();
+        }
+        if (continues && records.pending().findAny().isPresent()) {
+            timeline.takeBacksAfter(cursor.getSequence()).forEach(this::hurry);
+        }
+        records.header().setCursor(next);
+    }
+
+    private void followMoves() {
+        Map<String, String> destinations = new TreeMap<>(lostArrivals);
+        CommitObject start = find(cursor.getCommit());
+        if (start != null) {
+            destinations.putAll(lineage.since(start));
+        }
+        if (!destinations.isEmpty()) {
+            Handovers handovers = new Handovers(
+                    records,
+                    path -> Pending.newBuilder()
+                            .setSince(continues ? cursor.getSequence() + 1 : 0)
+                            .setSinceTime(repository.now()));
+            compareSome(handovers.record(destinations, path -> contentAt(cursor.getCommit(), path)));
+            Stream.concat(destinations.keySet().stream(), destinations.values().stream())
+                    .filter(path -> !path.equals(Lineage.GONE) && mayBeNew(records.pending(path)))
+                    .forEach(this::countAsAdded);
+        }
+    }
+
+    private void countAsAdded(String path) {
+        records.countAsAdded(path, Math.max(1, head.commit().sequence()));
+    }
+
+    /** Returns whether a node may have been added between moves: it gets no handover, or one from a path that was left earlier. */
+    private boolean mayBeNew(@Nullable Pending row) {
+        if (row == null || row.getRemoved()) {
+            return false;
+        }
+        Pending source = row.getMovedFrom().isEmpty() ? null : records.pending(row.getMovedFrom());
+        return source == null || source.getLeft() <= cursor.getSequence();
+    }
+
+    /** Returns the path at the head of a target of an earlier commit, or {@link Lineage#GONE}. */
+    String whereIs(String path, CommitObject earlier) {
+        return lineage.since(earlier).getOrDefault(path, head.has(path) ? path : Lineage.GONE);
+    }
+
+    /** Returns the state of a target at an earlier commit, sealed as at the head; empty if it cannot be read. */
+    ByteString contentAt(ByteString commit, String path) {
+        try {
+            CommitObject earlier = find(commit);
+            CommitState state = earlier == null ? null : head.ancestor(earlier);
+            ByteString content = state == null || !state.has(path) ? ByteString.EMPTY : state.content(path);
+            return content.size() > Assignment.BYTES_MAX ? ByteString.EMPTY : resealer.sealed(path, content);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return ByteString.EMPTY;
+        }
+    }
+
+    private @Nullable CommitObject find(ByteString commit) {
+        try {
+            return commit.isEmpty() ? null : repository.commits().read(BlobId.of(commit.toByteArray(), 0));
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return null;
+        }
+    }
+
+    /** Frees the targets from the brakes that a commit made due by taking another one back. */
+    private void hurry(Step takeBack) {
+        try {
+            for (String path : takeBack.madeDue(records, reader -> true)) {
+                Pending old = records.pending(path);
+                if (old != null && !old.getDrifted()) {
+                    Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
+                    records.putPending(
+                            path,
+                            pending.setTakeBack(takeBack.sequence())
+                                    .setCountsAsRemoval(old.getCountsAsRemoval() && !takeBack.removes(path)));
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The targets are due all the same.
+        }
+    }
+
+    /** Does the same for a target whose call has ended, for only now are its reads known. */
+    void hurry(Pending.Builder pending, String path, @Nullable ResultOrBuilder call, long firstAfter) {
+        try {
+            for (Step takeBack : firstAfter == 0 ? List.<Step>of() : timeline.takeBacksAfter(firstAfter - 1)) {
+                if (takeBack.changes(path, call)) {
+                    pending.setTakeBack(takeBack.sequence());
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The target is due all the same.
+        }
+    }
+
+    /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */
+    private @Nullable Set<String> affected(Function<BlobId, @Nullable CommitState> known) {
+        try {
+            BlobId id = BlobId.of(cursor.getCommit().toByteArray(), 0);
+            CommitState before = known.apply(id);
+            if (before == null || before.tree().context() != head.tree().context()) {
+                before = head.ancestor(repository.commits().read(id));
+            }
+            return new Step(before, head).affected(records);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return null;
+        }
+    }
+
+    private void compareSome(List<String> paths) {
+        for (int from = 0; from < paths.size(); from += READ_AT_ONCE) {
+            List<String> batch = paths.subList(from, Math.min(paths.size(), from + READ_AT_ONCE));
+            readAhead(batch);
+            batch.forEach(path -> compare(path, head.digest(path), records.result(path)));
+        }
+    }
+
+    /** Brings the nodes and the records of some targets into the cache, in a few calls of the store. */
+    void readAhead(List<String> paths) {
+        var unusedNodes = repository.reader().together(paths, head::digest);
+        var unusedRecords = repository.reader().together(paths, path -> records.result(path) != null);
+    }
+
+    /** Reads each tree from end to end, which lets it read ahead. */
+    private void compareAll(boolean keepsSchema) {
+        Map<String, ByteString> digests = new LinkedHashMap<>();
+        records.pending().forEach(row -> digests.put(Records.path(row), Read.ABSENT));
+        boolean isComplete = listTargets(path -> digests.put(path, head.digest(path)));
+        records.header().setIncomplete(!isComplete);
+        records.results().forEach(stored -> {
+            String path = Records.path(stored);
+            ByteString listed = digests.remove(path);
+            if (listed == null || listed.isEmpty()) {
+                checkIsGone(path);
+            }
+            ByteString digest = isComplete ? Objects.requireNonNullElse(listed, Read.ABSENT) : head.digest(path);
+            Result.Builder result = stored.toBuilder();
+            if (!keepsSchema && continues) {
+                resealer.translateDigests(path, result, cursor.getSequence());
+            }
+            compare(path, digest, result);
+            if (!keepsSchema) {
+                resealer.sealCopy(path, result, records.pending(path) == null);
+                records.replaceResult(result);
+            }
+        });
+        digests.forEach((path, digest) -> compare(path, isComplete ? digest : head.digest(path), null));
+        if (!keepsSchema && !cursor.getSchema().isEmpty()) {
+            BlobId schema = BlobId.of(cursor.getSchema().toByteArray(), 0);
+            records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, schema)));
+        }
+    }
+
+    /** Passes on the targets at the head, perhaps twice. Returns false if damage may hide further ones. */
+    private boolean listTargets(Consumer<String> targets) {
+        Supplier<Boolean> readingAhead = () -> {
+            pattern.differing(head.tree().emptied(), head.tree(), targets);
+            return true;
+        };
+        return head.unlessDamaged(readingAhead, false) || ReadableTargets.list(pattern, head.tree(), targets);
+    }
+
+    /** A renamed field or enum value must not wipe a device. */
+    private void checkIsGone(String path) {
+        ConfigPath spelled = head.tree().spelled(ConfigPath.parse(path));
+        if (!spelled.toString().equals(path)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the target " + path + " is renamed to " + spelled
+                            + "; stop the reconciler, forget it with revtree reconcile --forget, and start it again");
+        }
+    }
+
+    private void compare(String path, ByteString digest, @Nullable ResultOrBuilder last) {
+        boolean isSame = head.isSameFor(digest, last);
+        Pending old = records.pending(path);
+        if (old != null && !old.getMovedFrom().isEmpty() && digest.isEmpty()) {
+            lostArrivals.put(path, Lineage.GONE);
+        }
+        boolean isReset = !continues && !cursor.getCommit().isEmpty();
+        if (!digest.isEmpty() && (old == null ? last == null && isReset : old.getRemoved())) {
+            appeared.add(path);
+        }
+        if (isSame && (old == null || !(old.getUncertain() || Handovers.isInvolved(old)))) {
+            records.putPending(path, null);
+            return;
+        }
+        Pending.Builder pending = old == null ? Pending.newBuilder() : old.toBuilder();
+        if (!isSame && (old == null || old.getDrifted())) {
+            dueSince(pending, path, last, continues ? cursor.getSequence() + 1 : 0);
+        }
+        if (!isSame && !pending.hasOpen()) {
+            dueAtOnce(pending);
+        }
+        if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0) {
+            pending.setLeft(continues ? Math.max(pending.getSince(), cursor.getSequence() + 1) : 1);
+        }
+        records.putPending(path, setRemoved(pending, digest.isEmpty()));
+    }
+
+    /**
+     * Notes the first commit that a target needs a call for.
+     *
+     * @param lowest the first sequence at which the target can differ from its last call; 0 if that is unknown
+     */
+    void dueSince(Pending.Builder pending, String path, @Nullable ResultOrBuilder last, long lowest) {
+        if (lowest == 0) {
+            pending.setSince(0).setSinceTime(repository.now());
+        } else {
+            Timeline.Point first = timeline.firstWith(lowest, state -> !state.isSameFor(path, last));
+            pending.setSince(first.sequence()).setSinceTime(first.time());
+        }
+    }
+
+    /** Ends a backoff, and the wait after a permanent failure or drift. */
+    static Pending.Builder dueAtOnce(Pending.Builder pending) {
+        if (pending.getDrifted()) {
+            pending.clearError();
+        }
+        return pending.clearAttempts().clearNextTry().clearWaits().clearDrifted();
+    }
+
+    static Pending.Builder setRemoved(Pending.Builder pending, boolean isRemoved) {
+        return isRemoved == pending.getRemoved()
+                ? pending
+                : pending.setRemoved(isRemoved).setCountsAsRemoval(isRemoved);
+    }
+
+    static ByteString bytes(BlobId id) {
+        return ByteString.copyFrom(id.toBytes());
+    }
+}

@@ -1,0 +1,374 @@
+package io.revtree.service.root;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ChangeId;
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.CommitOptions;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPreview;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
+import io.revtree.Conflict;
+import io.revtree.FieldPath;
+import io.revtree.MergeConflictException;
+import io.revtree.PreparedCommit;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
+import io.revtree.folder.PreparedApply;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.FolderOutcome;
+import io.revtree.service.Outcome;
+import io.revtree.service.SecretField;
+import io.revtree.service.TreeHead;
+import io.revtree.service.filter.FolderRights;
+import io.revtree.service.filter.NamedPaths;
+import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.filter.WriteResults;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.review.ProposalBranches;
+import io.revtree.service.review.ProposalOpener;
+import io.revtree.service.value.NodeValues;
+import io.revtree.status.Deadline;
+import io.revtree.status.DeadlineStatus;
+import io.revtree.store.StoreException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The newest snapshot of a branch, and the writes to that branch. Every commit of every front end is made here. Thread-safe. */
+final class RootHead extends SnapshotState implements TreeHead {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.service.root.BranchHead");
+
+    private final ConfigBranch branch;
+    private final WriteResults results;
+
+    /** The heads of other branches, for the same caller. */
+    private final Function<String, RootHead> heads;
+
+    RootHead(
+            ConfigRoot root,
+            ConfigBranch branch,
+            JsonCodec codec,
+            ReadFilter filter,
+            Function<String, RootHead> heads) {
+        super(root, branch.refresh(), codec, filter);
+        this.heads = heads;
+        this.results = new WriteResults(filter, snapshot);
+        this.branch = branch;
+    }
+
+    @Override
+    public String branch() {
+        return branch.name();
+    }
+
+    @Override
+    public FolderOutcome plan(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        if (!options.isDryRun()) {
+            throw new IllegalArgumentException("a plan needs the options of a dry run");
+        }
+        refuseResult(options);
+        new FolderRights(root, filter.permit(), snapshot).checkRead(folder.patterns());
+        return merge(folder, how, CommitOptions.standard(), options, progress);
+    }
+
+    @Override
+    public FolderOutcome apply(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        refuseResult(options);
+        if (options.passage() == Passage.PROPOSAL && options.deadline() != null) {
+            throw RequestException.malformed(
+                    "a folder cannot be proposed with a deadline, since its base would be lost; leave out one of them");
+        }
+        CommitOptions rights = guard(options);
+        FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
+        folders.checkRead(folder.patterns());
+        folders.checkWrite(folder.name(), folder.patterns(), rightsBranch());
+        return isProposing(options)
+                ? proposeFolder(folder, how, options, progress)
+                : merge(folder, how, rights, options, progress);
+    }
+
+    private static void refuseResult(WriteOptions options) {
+        if (options.result() != null) {
+            throw RequestException.malformed("result shows edits as they are merged; leave it out for a folder");
+        }
+    }
+
+    private FolderOutcome merge(
+            Folder folder, ApplyOptions how, CommitOptions rights, WriteOptions options, IntConsumer progress) {
+        ConfigBranch target = target(rights, options);
+        return results.of(() -> {
+            PreparedApply apply = new Deciding(root, target, options.choices(), results)
+                    .merging(decide -> target.prepareApply(folder, how, decide, progress));
+            return new FolderOutcome(
+                    reliance(target).ofFolder(end(apply, options), folder.patterns(), apply.report()), apply.report());
+        });
+    }
+
+    /** The record of the folder holds for all descendants of its commit, and so for the target after the landing. */
+    private FolderOutcome proposeFolder(Folder folder, ApplyOptions how, WriteOptions options, IntConsumer progress) {
+        AtomicReference<FolderReport> report = new AtomicReference<>();
+        Outcome outcome = propose(options, (head, own) -> {
+            FolderOutcome applied = head.apply(folder, how, own, progress);
+            report.set(applied.report());
+            return applied.outcome();
+        });
+        FolderReport found = Objects.requireNonNull(report.get());
+        return new FolderOutcome(reliance(branch).ofFolder(outcome, folder.patterns(), found), found);
+    }
+
+    private static boolean isProposing(WriteOptions options) {
+        return options.passage() == Passage.PROPOSAL && !options.isDryRun();
+    }
+
+    private Outcome propose(WriteOptions options, BiFunction<RootHead, WriteOptions, Outcome> write) {
+        return new ProposalOpener(root, filter.permit())
+                .ofWrite(
+                        branch(),
+                        snapshot.commit().id(),
+                        options,
+                        (name, own) -> write.apply(name.equals(branch()) ? this : heads.apply(name), own));
+    }
+
+    @Override
+    public String seal(String path, FieldPath field, ByteString plain) {
+        if (plain.size() > SEALED_BYTES_MAX) {
+            throw RequestException.unfit("the value has more than " + SEALED_BYTES_MAX + " bytes; seal a smaller one");
+        }
+        if (filter.permit().isByRules()
+                && !filter.permit()
+                        .writable(rightsBranch())
+                        .extent(snapshot, path)
+                        .hasPlace()) {
+            throw filter.permit().refusal("seal a value for " + path);
+        }
+        String text = NodeValues.checked(() -> snapshot.seal(path, field.toString(), plain));
+        return SecretField.isBytes(this, path, field)
+                ? Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII))
+                : text;
+    }
+
+    @Override
+    public Outcome write(Write write, WriteOptions options) {
+        if (options.result() != null
+                && !(options.isDryRun() && write instanceof Write.Edits edits && edits.base() != null)) {
+            throw RequestException.malformed("result shows edits as they are merged; give base and dry_run too");
+        }
+        CommitOptions rights = guard(options);
+        if (isProposing(options)) {
+            Outcome proposed = propose(options, (head, own) -> head.write(write, own));
+            return reliance(target(rights, options)).of(proposed, write, this::editRun);
+        }
+        NamedPaths named = new NamedPaths(filter, snapshot, this::schemaOf);
+        named.check(write);
+        ConfigBranch target = target(rights, options);
+        return results.of(() -> reliance(target).of(write(target, write, options), write, this::editRun));
+    }
+
+    private Reliance reliance(ConfigBranch target) {
+        return new Reliance(root, filter, target, snapshot);
+    }
+
+    private EditRun editRun(Write.Edits edits) {
+        return new EditRun(
+                edits, snapshot, this::schemaOf, codec, filter.permit().readable());
+    }
+
+    private CommitOptions guard(WriteOptions options) {
+        ProposalBranches.check(root, filter.permit(), branch());
+        return ProposalOpener.guard(filter.permit(), branch(), options.passage())
+                .options();
+    }
+
+    /** Returns the branch whose rights hold on this one. */
+    private String rightsBranch() {
+        return ProposalOpener.guard(filter.permit(), branch(), Passage.DIRECT).branch();
+    }
+
+    private ConfigBranch target(CommitOptions rights, WriteOptions options) {
+        return branch.with(filter.permit().limitingKey(rights)).with(commitOptions(options));
+    }
+
+    private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
+        Deciding choices = new Deciding(root, target, options.choices(), results);
+        if (write instanceof Write.Edits edits) {
+            return edit(target, edits.base(), editRun(edits), choices, options);
+        }
+        if (write instanceof Write.Restore restore) {
+            // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
+            boolean isRequired = restore.base() != null && !options.choices().isGiven();
+            Consumer<ConfigTransaction> edit =
+                    transaction -> (isRequired ? transaction.require(restore.path()) : transaction)
+                            .restore(restore.path(), restore.revision());
+            return edit(target, restore.base(), edit, choices, options);
+        }
+        if (write instanceof Write.Merge merge) {
+            return end(choices.merging(decide -> target.prepareMerge(merge.revision(), decide)), options);
+        }
+        if (write instanceof Write.Revert revert) {
+            return end(choices.merging(decide -> target.prepareRevert(revert.revision(), decide)), options);
+        }
+        if (write instanceof Write.CherryPick pick) {
+            ConfigBranch picking = options.message() == null ? withReadableMessage(target, pick.revision()) : target;
+            return end(choices.merging(decide -> picking.prepareCherryPick(pick.revision(), decide)), options);
+        }
+        Write.Undo undo = (Write.Undo) write;
+        FieldPath field = undo.field();
+        UndoEdits undoing = field == null
+                ? new Undoing(root, snapshot, undo.path(), options.message())
+                : new FieldUndoing(root, snapshot, undo.path(), field, options.message());
+        return edit(target, snapshot.commit().id().toString(), undoing, choices, options)
+                .undoing(undoing.undone());
+    }
+
+    /** Keeps a cherry-pick from copying a message that its author may not read. */
+    private ConfigBranch withReadableMessage(ConfigBranch target, String revision) {
+        if (!filter.hides()) {
+            return target;
+        }
+        String message = filter.state(root.at(revision)).commit().message();
+        return target.with(CommitOptions.standard().message(message.isEmpty() ? "cherry-pick " + revision : message));
+    }
+
+    private static CommitOptions commitOptions(WriteOptions options) {
+        CommitOptions all = CommitOptions.standard();
+        String message = options.message();
+        ChangeId expected = options.expect();
+        all = message == null ? all : all.message(message);
+        all = options.ignoresRules() ? all.ignoreRules() : all;
+        all = options.keepsViolations() ? all.keepViolations() : all;
+        Deadline deadline = options.deadline();
+        all = deadline == null ? all : all.deadline(deadline);
+        return expected == null ? all : all.expect(expected);
+    }
+
+    /** Edits the newest state, again after each conflict; or edits a base, and merges that with the commits since. */
+    private Outcome edit(
+            ConfigBranch target,
+            @Nullable String base,
+            Consumer<ConfigTransaction> edits,
+            Deciding choices,
+            WriteOptions options) {
+        if (base == null) {
+            if (options.choices().isGiven()) {
+                throw RequestException.malformed(
+                        "take and onto decide conflicts with the commits since base; give base too");
+            }
+            return end(target.prepare(edits), options);
+        }
+        try (ConfigTransaction transaction = target.begin(base)) {
+            edits.accept(transaction);
+            List<Conflict> undecided = choices.rebase(transaction);
+            if (!undecided.isEmpty() && !options.isDryRun()) {
+                throw new MergeConflictException(undecided);
+            }
+            Outcome outcome = undecided.isEmpty()
+                    ? end(transaction, options)
+                    : Outcome.previewed(
+                            results.preview(
+                                    new ConfigPreview(transaction.preview().changes(), undecided)),
+                            options.changesMax());
+            String result = options.result();
+            return result == null || !transaction.exists(result)
+                    ? outcome
+                    : outcome.leaving(transaction.getDeep(result));
+        }
+    }
+
+    /** Submits the merge of a proposal. */
+    Outcome land(CommitId merged, PreparedCommit merge, WriteOptions options) {
+        return reliance(branch).of(end(merge, options), new Write.Merge(merged.toString()), this::editRun);
+    }
+
+    private Outcome end(PreparedCommit commit, WriteOptions options) {
+        if (options.isDryRun()) {
+            return Outcome.previewed(results.preview(commit.preview()), options.changesMax());
+        }
+        CommitOutcome outcome = commit.submit();
+        if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
+            return Outcome.UNCHANGED;
+        }
+        Commit made = outcome.commit();
+        if (options.passage() == Passage.OVERRIDE) {
+            filter.permit()
+                    .audit()
+                    .record(
+                            "override",
+                            new TreeMap<>(Map.of(
+                                    "branch", branch(), "commit", made.id().toString())));
+        }
+        // The author knows the message, whatever hooks have added to the change.
+        return Outcome.committed(
+                        filter.hides() ? made.withoutRevision(made.message()) : made,
+                        landedChanges(outcome, options.changesMax()))
+                .waiting(landedDeadline(made, options.deadline()));
+    }
+
+    /**
+     * Returns the state of a landed commit's deadline; null if it has none. If the state is unreadable, the commit is said to wait as it
+     * was asked to, so that it appears neither to fail nor to stay.
+     */
+    private @Nullable DeadlineStatus landedDeadline(Commit commit, @Nullable Deadline asked) {
+        if (asked == null) {
+            return null;
+        }
+        try {
+            return root.confirmations().status(commit.id().toString());
+        } catch (ConfigException | StoreException e) {
+            LOG.warn("commit {} has landed, but its deadline cannot be read: {}", commit.id(), e.getMessage());
+            return new DeadlineStatus(
+                    commit.id(),
+                    branch(),
+                    commit.author(),
+                    commit.message().lines().findFirst().orElse(""),
+                    DeadlineStatus.State.WAITING,
+                    commit.time().plus(asked.within()),
+                    asked.within(),
+                    asked.reconciler(),
+                    null,
+                    null,
+                    null);
+        }
+    }
+
+    /** Returns the changes of a landed commit; none if they are unreadable, so that it does not appear to fail. */
+    private FirstChanges landedChanges(CommitOutcome outcome, int max) {
+        try {
+            return max == 0 ? FirstChanges.NONE : first(filter.diff(root.diff(outcome)), max);
+        } catch (ConfigException | StoreException e) {
+            LOG.warn(
+                    "commit {} has landed, but its changes cannot be read: {}",
+                    outcome.commit().id(),
+                    e.getMessage());
+            return FirstChanges.NONE;
+        }
+    }
+
+    /** Reads the first changes into memory, and only counts the others. */
+    static FirstChanges first(ConfigDiff diff, int max) {
+        List<ConfigChange> first = diff.changes(max);
+        return new FirstChanges(first, first.size() < max ? first.size() : diff.count(), diff.schemaChanges());
+    }
+}

@@ -1,0 +1,157 @@
+package io.revtree.store.consul;
+
+import io.revtree.store.RefHints;
+import io.revtree.store.StoreException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.kiwiproject.consul.model.kv.Value;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A thread that watches the refs of a tree with blocking queries, and gives a hint for each ref that has changed. It remembers the
+ * refs during a failure, so that it misses no change.
+ *
+ * <p>As Consul requires, it starts again from 0 if the index goes back, for instance after a snapshot was restored. It never waits
+ * with index 0, since Consul then answers at once.
+ */
+final class ConsulRefWatch implements Runnable, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.consul.RefWatch");
+
+    /** The shortest time between two queries, since keys of other programs may end each query at once. */
+    private static final Duration PACE = Duration.ofMillis(10);
+
+    private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
+    private static final Duration BACKOFF_MAX = Duration.ofSeconds(10);
+    private static final long CLOSE_MILLIS_MAX = 5_000;
+
+    private final ConsulHttp http;
+    private final KeyLayout layout;
+    private final RefHints hints;
+    private @Nullable Thread thread; // guarded by this
+    private boolean closed; // guarded by this
+    private @Nullable Map<String, Long> seen; // used by the thread only: the index of the last write of each ref
+
+    ConsulRefWatch(ConsulHttp http, KeyLayout layout, RefHints hints) {
+        this.http = http;
+        this.layout = layout;
+        this.hints = hints;
+    }
+
+    /** Starts the thread at the first call. It gives a first hint as soon as it knows the refs. */
+    synchronized void start() {
+        if (thread == null && !closed) {
+            thread = new Thread(this, "revtree-consul-watch");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    @Override
+    public void run() {
+        ConsulKeys keys = null;
+        long index = 0;
+        int failures = 0;
+        while (!isClosed()) {
+            long begun = System.nanoTime();
+            try {
+                ConsulKeys now = layout.forReading();
+                index = now == keys ? index : 0;
+                keys = now;
+                ConsulHttp.Reading reading = http.await(keys.refs(), index);
+                index = reading.index() < index ? 0 : Math.max(1, reading.index());
+                if (failures > 0) {
+                    LOG.info("{} gives hints of refs again", http);
+                }
+                failures = 0;
+                giveHints(keys, reading.values());
+                pause(PACE.toNanos() - (System.nanoTime() - begun));
+            } catch (StoreException e) {
+                if (failures == 0 && !isClosed()) {
+                    LOG.warn("{} gives no hints of refs for now: {}", http, e.getMessage());
+                }
+                pause(backoff(failures));
+                failures++;
+            }
+        }
+    }
+
+    private void giveHints(ConsulKeys keys, List<Value> refs) {
+        Map<String, Long> before = seen;
+        Map<String, Long> now = new HashMap<>();
+        for (Value ref : refs) {
+            String name = keys.refName(ref.getKey());
+            if (name != null) {
+                now.put(name, ref.getModifyIndex());
+            }
+        }
+        seen = now;
+        if (before == null) {
+            hints.anyChanged();
+            return;
+        }
+        now.forEach((name, written) -> {
+            if (!written.equals(before.get(name))) {
+                hints.changed(name);
+            }
+        });
+        before.keySet().stream().filter(name -> !now.containsKey(name)).forEach(hints::changed);
+    }
+
+    private static long backoff(int failures) {
+        long most = Math.min(BACKOFF_MAX.toNanos(), BACKOFF_MIN.toNanos() << Math.min(failures, 10));
+        return ThreadLocalRandom.current().nextLong(most / 2, most + 1);
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
+    }
+
+    private synchronized void pause(long nanos) {
+        long end = System.nanoTime() + nanos;
+        for (long left = nanos; left > 0 && !closed; left = end - System.nanoTime()) {
+            try {
+                wait(left / 1_000_000, (int) (left % 1_000_000));
+            } catch (InterruptedException e) {
+                closed = true; // only foreign code interrupts this thread, to end it
+            }
+        }
+    }
+
+    /** Ends the thread after the current query. */
+    synchronized void stop() {
+        closed = true;
+        notifyAll();
+    }
+
+    /** Cancels the current query, and waits for the end of the thread unless it is the calling one. */
+    @Override
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            stop();
+            running = thread;
+        }
+        if (running == null || running == Thread.currentThread()) {
+            return;
+        }
+        boolean interrupted = false;
+        long end = System.nanoTime() + CLOSE_MILLIS_MAX * 1_000_000;
+        while (running.isAlive() && System.nanoTime() - end < 0) {
+            http.abort(); // repeated, since another query may have started
+            try {
+                running.join(10);
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
