@@ -121,7 +121,7 @@ public final class ConfigDiff {
      * @return whether nothing differs
      */
     public boolean isEmpty() {
-        return from.root().isSealed() ? from.id().equals(to.id()) : !ChangeSearch.differs(from, to, ConfigPath.ROOT);
+        return from.root().isHashed() ? from.id().equals(to.id()) : !ChangeSearch.differs(from, to, ConfigPath.ROOT);
     }
 
     /**
@@ -227,7 +227,7 @@ public final class ConfigDiff {
      * @return the patch that turns the JSON of the old state into that of the new one
      */
     public String toJsonPatch() {
-        return new JsonPatch(from.seal(), to.seal()).toString();
+        return new JsonPatch(from.hash(), to.hash()).toString();
     }
 
     /**

@@ -115,7 +115,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             return new Base(head.commit(), head.tree());
         }
 
-        /** Returns the changes that before hooks have seen when the sealed tree is {@code edited}. */
+        /** Returns the changes that before hooks have seen when the hashed tree is {@code edited}. */
         SeenChanges seenUntil(Tree edited) {
             return new SeenChanges(shown, edited, seen);
         }
@@ -273,11 +273,11 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             make(new EditDescription("restore", at), PartialEdit.of(visible(), at, tree -> {
                 if (worktree.filter() instanceof EditSealer sealer) {
                     repository.noteSource(sealer.sealing(), from);
-                    Tree before = tree.shared().seal();
+                    Tree before = tree.shared().hash();
                     return sealer.sealBrought(
                             before,
                             mergerFor(from)
-                                    .carried(before, restore.apply(before).seal()));
+                                    .carried(before, restore.apply(before).hash()));
                 }
                 return restore.apply(tree);
             }));
@@ -374,7 +374,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             return this;
         }
         // The commit that this joins knows only places that must not change from now on.
-        conditions.requireNow(wanted, base().commit(), edited().seal());
+        conditions.requireNow(wanted, base().commit(), edited().hash());
         return require(path);
     }
 
@@ -409,14 +409,14 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
-        Tree edited = edited().seal();
+        Tree edited = edited().hash();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             conflicts.addAll(changedConditions(head.tree(), head.commit(), began, edited));
             return merger(head).of(began.tree(), head.tree(), edited);
         });
         conflicts.addAll(merged.conflicts());
-        Tree next = merged.tree().seal();
+        Tree next = merged.tree().hash();
         if (conflicts.isEmpty()) {
             conflicts.addAll(moves.conflicts(began.tree(), head.tree(), next));
         }
@@ -461,7 +461,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                     + "' after the one that this transaction began with");
         }
         Tree next = repository.ancestor(commit, branch.head().tree());
-        Tree edited = edited().seal();
+        Tree edited = edited().hash();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             List<Conflict> changed = changedConditions(next, commit, began, edited);
             if (!changed.isEmpty()) {
@@ -469,7 +469,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }
             return merger(branch.head()).of(List.of(began.tree()), next, edited, decide);
         });
-        Tree shown = merged.tree().seal();
+        Tree shown = merged.tree().hash();
         List<Conflict> overtaken = moves.conflicts(began.tree(), next, shown);
         if (!overtaken.isEmpty()) {
             throw new MergeConflictException(overtaken);
@@ -516,7 +516,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         // A few edits are sealed later, on the head that they are committed to: if it has moved, sealing them here is
         // wasted.
         boolean isQuick = edited.isLight() && branch.hooks().isIdle();
-        Tree made = isQuick ? edited : edited.seal();
+        Tree made = isQuick ? edited : edited.hash();
         CommitAttempt attempt = new CommitAttempt() {
             @Override
             public BranchUpdate onto(BranchHead head) {
@@ -536,7 +536,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 return began.commit();
             }
         };
-        Draft landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.seal()));
+        Draft landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.hash()));
         outcome = landed.outcome()
                 .withReceipt(new ConfigDiff.Sides(
                         landed.base().tree(),
@@ -603,7 +603,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         List<Conflict> changedConditions = changedConditions(head.tree(), head.commit(), began, made);
         ThreeWayMerge.Merged merged = merger(head).of(began.tree(), head.tree(), made);
         if (changedConditions.isEmpty()) {
-            Tree next = merged.orThrow().seal();
+            Tree next = merged.orThrow().hash();
             changedConditions.addAll(moves.conflicts(began.tree(), head.tree(), next));
             if (changedConditions.isEmpty()) {
                 return next;

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A commit at the gate, exactly as it would land. Both trees are sealed, have one context, and may not be in the store.
+ * A commit at the gate, exactly as it would land. Both trees are hashed, have one context, and may not be in the store.
  *
  * @param branch the name of the branch
  * @param info the author, the message and the expected change

@@ -76,7 +76,7 @@ public final class RuleBook implements SecretRules {
      * @param line see {@link TypedTree#line}
      */
     public RuledState state(BlobId schema, Tree tree, Tree stored, String line) {
-        return new RuledState(of(schema), new TypedTree(tree.seal().in(contexts.apply(schema), stored), line));
+        return new RuledState(of(schema), new TypedTree(tree.hash().in(contexts.apply(schema), stored), line));
     }
 
     /**

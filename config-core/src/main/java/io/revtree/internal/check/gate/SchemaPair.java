@@ -38,7 +38,7 @@ public record SchemaPair(Function<BlobId, TreeSchema> schemas, BlobId before, Bl
     public Map<String, String> moves(Tree from, Tree to, int changeCount) {
         Map<String, String> moves = new HashMap<>();
         if (changeCount > 1 && changeCount <= SEARCHED_MAX) {
-            Moves.between(schemas.apply(after), from.seal(), to.seal())
+            Moves.between(schemas.apply(after), from.hash(), to.hash())
                     .forEach((old, now) -> moves.put(old.toString(), now.toString()));
         }
         return moves;

@@ -60,7 +60,7 @@ public final class SecretCheck {
      * @param idBefore the id of the head's schema
      * @param schemaBefore that schema
      * @param before the tree of the head
-     * @param after the sealed tree of the commit
+     * @param after the hashed tree of the commit
      * @param stored a similar tree that is in the store
      * @throws io.revtree.SecretException if a plain secret cannot be sealed
      */

@@ -47,15 +47,15 @@ public final class BeforeHookRun {
         if (!hasHooks()) {
             return made;
         }
-        Tree sealed = made.seal();
-        if (seen != null && seen.isAll(head, sealed)) {
+        Tree hashed = made.hash();
+        if (seen != null && seen.isAll(head, hashed)) {
             return made;
         }
-        Worktree worktree = new Worktree(hooks, id, () -> filter, sealed);
-        hooks.show(worktree, head, sealed, seen);
+        Worktree worktree = new Worktree(hooks, id, () -> filter, hashed);
+        hooks.show(worktree, head, hashed, seen);
         Tree result = worktree.tree();
-        boolean isUnedited = result == sealed && worktree.required().isEmpty();
-        seen = isUnedited ? new SeenChanges(head, sealed, null) : first;
-        return result == sealed ? made : result;
+        boolean isUnedited = result == hashed && worktree.required().isEmpty();
+        seen = isUnedited ? new SeenChanges(head, hashed, null) : first;
+        return result == hashed ? made : result;
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the hooks that the differences of two trees reach. The trees need not be sealed. It walks both trees and the
+ * Finds the hooks that the differences of two trees reach. The trees need not be hashed. It walks both trees and the
  * tree of the hooks together, so that equal subtrees and subtrees without hooks cost nothing.
  *
  * <p>A change of a node's own fields is an UPDATE of this node. So is a single child that becomes set or unset: it is

@@ -6,7 +6,7 @@ import io.revtree.internal.tree.node.Tree;
 /**
  * A stored commit with the trees before and after it, as input for after hooks.
  *
- * @param before the sealed tree of the head that it landed on
+ * @param before the hashed tree of the head that it landed on
  * @param after its own tree
  */
 record LandedCommit(Tree before, Tree after, Commit commit) {}

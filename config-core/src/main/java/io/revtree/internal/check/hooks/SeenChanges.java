@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes that the before hooks of a commit have already seen: the values of {@code to} wherever it differs from
- * {@code from}. Both trees are sealed. Immutable.
+ * {@code from}. Both trees are hashed. Immutable.
  *
  * @param earlier changes that they saw before {@code from} was made, which has changes of others too; null for none
  */
@@ -22,7 +22,7 @@ public record SeenChanges(Tree from, Tree to, @Nullable SeenChanges earlier) {
         return earlier == null && from.root().isSameAs(head.root()) && to.root().isSameAs(made.root());
     }
 
-    /** Returns whether a change of a sealed tree results in a value that was already seen. */
+    /** Returns whether a change of a hashed tree results in a value that was already seen. */
     boolean covers(NodeChange change) {
         boolean isCovered = switch (change.kind()) {
             case UPDATE -> isUpdated(change.path(), Objects.requireNonNull(change.after()));

@@ -25,7 +25,7 @@ final class UpdatedPaths {
         this.context = context;
     }
 
-    /** Returns these paths for two trees, which need not be sealed. */
+    /** Returns these paths for two trees, which need not be hashed. */
     static List<ConfigPath> between(Tree from, Tree to) {
         UpdatedPaths updated = new UpdatedPaths(to.context());
         updated.node(ConfigPath.ROOT, from.root(), to.root());

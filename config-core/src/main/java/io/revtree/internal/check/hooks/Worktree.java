@@ -110,8 +110,8 @@ public final class Worktree {
             return;
         }
         if (guard != null) {
-            before = before.seal();
-            after = after.seal();
+            before = before.hash();
+            after = after.hash();
             guard.judgeEdit(before, after);
         }
         tree = after;
@@ -130,7 +130,7 @@ public final class Worktree {
         }
         Tree hooked = tree(); // fails if a hook has ended the transaction
         if (guard != null && hooked != after) {
-            guard.noteHooks(after, hooked.seal());
+            guard.noteHooks(after, hooked.hash());
         }
     }
 

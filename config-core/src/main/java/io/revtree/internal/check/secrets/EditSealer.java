@@ -47,7 +47,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         return sealPlain(place, stored, own);
     }
 
-    /** Returns the later of two sealed trees without the plain values that it has brought from history. */
+    /** Returns the later of two hashed trees without the plain values that it has brought from history. */
     public Tree sealBrought(Tree before, Tree after) {
         return TreeSecrets.withFields(
                 after, secrets.changes(before, after), (pair, own) -> sealPlain(pair.place(), pair.ownBefore(), own));
@@ -162,7 +162,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
     }
 
     /**
-     * Returns the sealed tree after a change of keys, with the secrets that have moved sealed for their new places.
+     * Returns the hashed tree after a change of keys, with the secrets that have moved sealed for their new places.
      *
      * @throws io.revtree.SecretException if one of them cannot be revealed
      */

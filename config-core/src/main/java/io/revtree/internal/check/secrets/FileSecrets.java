@@ -17,7 +17,7 @@ public final class FileSecrets {
     private FileSecrets() {}
 
     /**
-     * Returns the sealed tree of some files without white space around its sealed texts.
+     * Returns the hashed tree of some files without white space around its sealed texts.
      *
      * @param head the tree into which the files are merged
      * @throws SecretException if the files have plain secrets

@@ -40,7 +40,7 @@ public final class FormerTexts {
                 .toList());
     }
 
-    /** Links the texts of two sealed trees that differ only in their sealing, and returns this object. */
+    /** Links the texts of two hashed trees that differ only in their sealing, and returns this object. */
     public FormerTexts link(Tree before, Tree after) {
         if (secrets != null) {
             secrets.changes(before, after).forEach(this::link);
@@ -63,7 +63,7 @@ public final class FormerTexts {
         }
     }
 
-    /** Returns a sealed tree in which each former text is replaced by its successor in another tree. */
+    /** Returns a hashed tree in which each former text is replaced by its successor in another tree. */
     public Tree renewed(Tree tree, Tree model) {
         if (secrets == null || successors.isEmpty()) {
             return tree;

@@ -198,7 +198,7 @@ public final class Sealing {
         memory().recalled.add(old.bytes());
     }
 
-    /** Notes a sealed tree that the commit takes values from, with the secrets of its schema. */
+    /** Notes a hashed tree that the commit takes values from, with the secrets of its schema. */
     public synchronized void noteSource(@Nullable TreeSecrets secrets, Tree tree) {
         memory().sources.add(new UnquotedSecrets.Source(secrets, tree));
     }
@@ -213,7 +213,7 @@ public final class Sealing {
     }
 
     /**
-     * Returns the later of two sealed trees with one value for all secrets that this commit has sealed. A text that it has only given
+     * Returns the later of two hashed trees with one value for all secrets that this commit has sealed. A text that it has only given
      * the present key is as it came, so that a proposal has one change id for callers with and without the private key.
      */
     public synchronized Tree blanked(TreeSecrets secrets, Tree before, Tree after) {

@@ -68,7 +68,7 @@ public final class SecretBook {
     }
 
     /**
-     * Returns the changes between two sealed trees for a preview. A state from before a field was marked has plain values,
+     * Returns the changes between two hashed trees for a preview. A state from before a field was marked has plain values,
      * which these changes hide.
      */
     public List<ConfigChange> changesWithoutPlain(BlobId schema, Tree before, Tree after) {

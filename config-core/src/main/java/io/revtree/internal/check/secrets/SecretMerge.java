@@ -36,13 +36,13 @@ public record SecretMerge(
      * Returns a tree with old secrets in the forms that they have now, so that bringing it back does not undo a marking or a new key. A
      * secret without a known valid form stays as it is.
      *
-     * @param head the sealed tree that the other one replaces, with the same context
+     * @param head the hashed tree that the other one replaces, with the same context
      */
     public Tree carried(Tree head, Tree brought) {
         if (secrets == null) {
             return brought;
         }
-        Tree sealed = brought.seal();
+        Tree sealed = brought.hash();
         List<NodePair> changes = secrets.changes(head, sealed);
         List<SecretValue> ofHead = new ArrayList<>();
         for (NodePair pair : changes) {
@@ -78,7 +78,7 @@ public record SecretMerge(
         }
         // 1. Find the nodes of the conflicts on each side.
         List<Tree> sides = new ArrayList<>(
-                List.of(ours, theirs.in(ours.context(), bases.get(0)).seal()));
+                List.of(ours, theirs.in(ours.context(), bases.get(0)).hash()));
         bases.forEach(base -> sides.add(base.in(ours.context())));
         Map<LazyPath, Boolean> places = places(ours, byBytes.conflicts());
         List<List<NodePair>> nodes = new ArrayList<>();
@@ -94,7 +94,7 @@ public record SecretMerge(
         }
         // 3. Merge these, and take the stand-ins out again. The gate seals what is plain, or has a retired key.
         Merged byValue = ThreeWayMerge.of(alike.subList(2, alike.size()), alike.get(0), alike.get(1), settings, decide);
-        Tree merged = byValue.tree().seal();
+        Tree merged = byValue.tree().hash();
         return new Merged(
                 secrets.replaced(merged, secrets.changes(ours, merged), standIns::original), byValue.conflicts());
     }

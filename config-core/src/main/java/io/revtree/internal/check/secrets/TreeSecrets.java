@@ -92,7 +92,7 @@ public final class TreeSecrets {
     }
 
     /**
-     * Returns the nodes that can have secrets, and whose own fields differ between two sealed trees.
+     * Returns the nodes that can have secrets, and whose own fields differ between two hashed trees.
      *
      * @param before null for all nodes
      */
@@ -165,7 +165,7 @@ public final class TreeSecrets {
         return typed == null || !marked.canBeIn(typed.type()) ? own : new SecretScan(this, typed, own, change).result();
     }
 
-    /** Returns a sealed tree with other values for the secrets of some nodes, which are the later ones of the pairs. */
+    /** Returns a hashed tree with other values for the secrets of some nodes, which are the later ones of the pairs. */
     Tree replaced(Tree tree, List<NodePair> nodes, Function<SecretValue, ByteString> change) {
         return withFields(tree, nodes, (pair, own) -> replaced(pair.place(), own, change));
     }
@@ -176,7 +176,7 @@ public final class TreeSecrets {
         byte[] of(NodePair pair, byte[] own);
     }
 
-    /** Returns a sealed tree with other own fields in some nodes, which are the later ones of the pairs. */
+    /** Returns a hashed tree with other own fields in some nodes, which are the later ones of the pairs. */
     public static Tree withFields(Tree tree, List<NodePair> nodes, Rewrite rewrite) {
         Node root = tree.root();
         for (NodePair pair : nodes) {
@@ -189,7 +189,7 @@ public final class TreeSecrets {
                         : pair.place().changedIn(root, pair.place().key(), old -> old.withOwn(changed));
             }
         }
-        return tree.withRoot(root).seal();
+        return tree.withRoot(root).hash();
     }
 
     /** Returns the rules that own fields break at a place, which has the types of the schema. */

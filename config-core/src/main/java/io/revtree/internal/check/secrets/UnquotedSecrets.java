@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnquotedSecrets {
 
-    /** A sealed tree that a commit takes values from, with the secrets of its schema; null if that has none. */
+    /** A hashed tree that a commit takes values from, with the secrets of its schema; null if that has none. */
     public record Source(@Nullable TreeSecrets secrets, Tree tree) {}
 
     private UnquotedSecrets() {}
 
-    /** Throws {@link io.revtree.SecretException} if a sealed tree has such a value, and the head does not. */
+    /** Throws {@link io.revtree.SecretException} if a hashed tree has such a value, and the head does not. */
     public static void refuseNew(TreeSecrets secrets, Tree head, Tree tree) {
         refuseNew(secrets, secrets.changes(head, tree), List.of(new Source(secrets, head)), false);
     }

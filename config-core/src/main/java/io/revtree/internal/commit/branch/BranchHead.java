@@ -49,7 +49,7 @@ public final class BranchHead {
         return commit;
     }
 
-    /** Returns the sealed tree of the commit. */
+    /** Returns the hashed tree of the commit. */
     public Tree tree() {
         return tree;
     }

@@ -109,7 +109,7 @@ public final class BranchMerge implements CommitAttempt {
                         .merger(schema, keys, into.head().commit(), from)
                         .of(baseTrees, ourTree, theirs.in(ourTree.context()), decide)
                         .orThrow()
-                        .seal(),
+                        .hash(),
                 from,
                 schema,
                 false);

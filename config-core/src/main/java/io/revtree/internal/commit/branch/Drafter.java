@@ -42,7 +42,7 @@ final class Drafter {
     /**
      * The state that an update gives the branch.
      *
-     * @param tree sealed, with the types for the schema
+     * @param tree hashed, with the types for the schema
      * @param moves false if it is the state of the head, and no commit is needed
      * @param ofSecrets the violations that sealing has found
      */
@@ -100,7 +100,7 @@ final class Drafter {
                 !brought.equals(own) && !brought.equals(repository.schemas().next(own));
 
         // The stored schema can have children that the program's lacks, and that a merge changes.
-        Tree after = update.tree().seal();
+        Tree after = update.tree().hash();
         TreeContext stored = repository.storedContext(brought);
         TreeContext types =
                 stored == after.context() || after.context().rootType().covers(stored.rootType())
@@ -172,7 +172,7 @@ final class Drafter {
             return new Settled(
                     forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()), List.of());
         }
-        Tree tree = update.tree().seal();
+        Tree tree = update.tree().hash();
         BlobId schema;
         if (update instanceof BranchUpdate.Merge merge) {
             schema = Objects.requireNonNullElseGet(

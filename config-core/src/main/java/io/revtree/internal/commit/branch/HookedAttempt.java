@@ -83,7 +83,7 @@ public final class HookedAttempt implements CommitAttempt {
         // A merge or a restore can bring plain values from before their field was marked.
         Tree made = sealer == null || update instanceof BranchUpdate.Upgrade
                 ? update.tree()
-                : sealer.sealBrought(before, update.tree().seal());
+                : sealer.sealBrought(before, update.tree().hash());
         Tree edited = hooks.onto(before, made, sealer);
         return edited == update.tree() ? update : update.with(edited);
     }

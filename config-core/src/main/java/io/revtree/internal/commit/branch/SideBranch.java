@@ -69,7 +69,7 @@ public final class SideBranch {
     /**
      * Reads the newest state. That takes three calls of the store, or one if the commit and its root are in the cache.
      *
-     * @return the sealed tree; null if the branch does not exist
+     * @return the hashed tree; null if the branch does not exist
      * @throws UnreadableTreeException if the users' tree has format version 1
      * @throws CorruptObjectException if the ref, the commit or the root is damaged
      * @throws io.revtree.SchemaMismatchException if the stored schema contradicts that of the prototype
@@ -91,7 +91,7 @@ public final class SideBranch {
      * @param change returns an edit of the tree that it gets, or that tree for no commit. It runs again on the newer
      *     state after a lost race. That state may have the change already, if the answer of the store was lost and the
      *     branch has begun again since
-     * @return the sealed tree after the commit
+     * @return the hashed tree after the commit
      * @throws UnreadableTreeException if the users' tree has format version 1
      * @throws CorruptObjectException if the branch is damaged
      */
@@ -171,7 +171,7 @@ public final class SideBranch {
 
     private void create(byte @Nullable [] held, WriteTries tries) {
         ObjectBatch batch = repository.newBatch();
-        Tree tree = Tree.of(repository.context(), empty).seal();
+        Tree tree = Tree.of(repository.context(), empty).hash();
         tree.collectNew(null, batch);
         BlobId schema = repository.schemas().collectProgram(batch);
         ref.tryCreate(

@@ -222,7 +222,7 @@ public final class TreeOpener {
         TreeContext context = new TreeContext(schema.root(), reader, rules);
         RuleBook ruleBook = new RuleBook(id -> schema, id -> context);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
-        Tree given = Tree.of(context, initial).seal();
+        Tree given = Tree.of(context, initial).hash();
         Tree empty = given.emptied();
         TreeSecrets secrets = new SecretBook(id -> schema, id -> context, ruleBook).of(schemaId);
         SecretCheck.Result sealed = secrets == null

@@ -48,7 +48,7 @@ public final class ConflictDecider implements Function<Conflict, MergeChoice> {
             return HookedAttempt.preview(branch, writer.infos().apply(message), head, update, null);
         }
         // With conflicts there would be no commit, which hooks and checks could see.
-        Tree next = update.tree().seal();
+        Tree next = update.tree().hash();
         BlobId schema = update.schemaOr(head.commit().schema());
         return new ConfigPreview(
                 writer.repository().previewed(schema, head.tree().in(next.context()), next),

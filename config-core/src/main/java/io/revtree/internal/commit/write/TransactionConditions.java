@@ -58,7 +58,7 @@ public final class TransactionConditions {
         expected.add(content);
     }
 
-    /** Throws {@link MergeConflictException} unless a sealed tree that was edited on a commit has some content. */
+    /** Throws {@link MergeConflictException} unless a hashed tree that was edited on a commit has some content. */
     public void requireNow(Content content, CommitObject base, Tree tree) {
         if (!content.isIn(tree)) {
             Message held = node(base, tree, content.path);

@@ -37,11 +37,11 @@ public final class TransactionMoves {
     /** Returns a tree in which a node has another key, and all references to it follow, as do its secrets. */
     public Tree add(Tree tree, ConfigPath from, ConfigPath to, @Nullable FieldFilter filter) {
         Move move = ruled(tree).moving(from, to);
-        Tree before = tree.seal();
+        Tree before = tree.hash();
         Tree after = move.applyTo(before);
         refuseWaiting(from, to, before, after);
         if (filter instanceof EditSealer sealer) {
-            after = sealer.moved(before, after.seal());
+            after = sealer.moved(before, after.hash());
         }
         vacated.addAll(move.vacated());
         return after;
@@ -54,7 +54,7 @@ public final class TransactionMoves {
         if (undecided.isEmpty()) {
             return;
         }
-        ChangedFields moved = new ChangedFields(before, after.seal());
+        ChangedFields moved = new ChangedFields(before, after.hash());
         for (CommitObject waiting : undecided) {
             Tree without = repository.ancestor(
                     Objects.requireNonNull(repository.commits().parent(waiting)), before);
@@ -74,7 +74,7 @@ public final class TransactionMoves {
         try {
             return old.has(from)
                     && changed.overlaps(new ChangedFields(
-                            without, old.moving(from, to).applyTo(without).seal()));
+                            without, old.moving(from, to).applyTo(without).hash()));
         } catch (DuplicateKeyException e) {
             return true;
         }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One state of the side branch, as a map of spans. Its methods throw {@link io.revtree.CorruptObjectException} if it is damaged.
  *
- * @param tree the sealed tree; null if the branch does not exist
+ * @param tree the hashed tree; null if the branch does not exist
  */
 record IndexTree(@Nullable Tree tree) {
 

@@ -14,7 +14,7 @@ final class Changes {
     private final MapDiff<Node> rest;
     private @Nullable Difference<Node> next;
 
-    /** Compares two sealed containers. */
+    /** Compares two hashed containers. */
     Changes(Container base, Container side) {
         this.rest = base.stored().diff(side.stored());
         step();

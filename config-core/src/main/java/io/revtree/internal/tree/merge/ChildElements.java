@@ -16,7 +16,7 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sealed children of a container without keys, as the elements of a list. Each counts with all that is below it.
+ * The hashed children of a container without keys, as the elements of a list. Each counts with all that is below it.
  *
  * @param mergeKey the field of the children by which they are aligned; null if there is none
  */
@@ -32,7 +32,7 @@ record ChildElements(DeepContent deep, @Nullable FieldDescriptor mergeKey) imple
         byte[] normal = deep.normal(child.shape(), child.own());
         return (Arrays.equals(normal, child.own())
                         ? child
-                        : child.withOwn(normal).seal())
+                        : child.withOwn(normal).hash())
                 .id();
     }
 

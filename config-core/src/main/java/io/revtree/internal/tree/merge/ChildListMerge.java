@@ -43,7 +43,7 @@ final class ChildListMerge {
         this.keyField = keyField;
     }
 
-    /** Merges sealed containers. */
+    /** Merges hashed containers. */
     Container of(DeepContent deep, List<Container> bases, Container ours, Container theirs) {
         FieldDescriptor key =
                 keyField == null ? null : field.type().descriptor().findFieldByName(keyField);

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** The comparison of sealed nodes for which another encoding of an Any is no difference. The cost follows the differences. */
+/** The comparison of hashed nodes for which another encoding of an Any is no difference. The cost follows the differences. */
 record Reencodings(DeepContent deep) {
 
     /** Returns whether the own fields of two nodes have the same content. */

@@ -88,7 +88,7 @@ public final class ThreeWayMerge {
     /**
      * Result of a merge.
      *
-     * @param tree the merged tree, which is not sealed; at conflicts it has the side that was merged into
+     * @param tree the merged tree, which is not hashed; at conflicts it has the side that was merged into
      * @param conflicts the conflicts that are left, in path order
      */
     public record Merged(Tree tree, List<Conflict> conflicts) {
@@ -103,8 +103,8 @@ public final class ThreeWayMerge {
     }
 
     /**
-     * Merges {@code theirs} into {@code ours}. The base and ours must be sealed. Theirs need not be: applying a few
-     * unsealed edits directly to ours costs less than sealing them and finding them again.
+     * Merges {@code theirs} into {@code ours}. The base and ours must be hashed. Theirs need not be: applying a few
+     * unhashed edits directly to ours costs less than hashing them and finding them again.
      */
     public static Merged of(Tree base, Tree ours, Tree theirs, MergeSettings settings) {
         return of(List.of(base), ours, theirs, settings, UNDECIDED);
@@ -186,8 +186,8 @@ public final class ThreeWayMerge {
                 .map(Objects::requireNonNull)
                 .toList();
         if (baseValues.size() < bases.size() || ours == null || theirs == null) {
-            if (theirs != null && !theirs.isSealed()) {
-                return node(path, bases, ours, theirs.seal()); // once sealed, it may turn out to equal a base or ours
+            if (theirs != null && !theirs.isHashed()) {
+                return node(path, bases, ours, theirs.hash()); // once hashed, it may turn out to equal a base or ours
             }
             return whole(path, bases, ours, theirs);
         }
@@ -217,7 +217,7 @@ public final class ThreeWayMerge {
         return choice(path, bases.get(0), ours, theirs) == MergeChoice.THEIRS ? theirs : ours;
     }
 
-    /** Returns one of two sealed encodings of a node, the same one if they are swapped. */
+    /** Returns one of two hashed encodings of a node, the same one if they are swapped. */
     static Node either(Node one, Node other) {
         return one.id().compareTo(other.id()) <= 0 ? one : other;
     }
@@ -300,7 +300,7 @@ public final class ThreeWayMerge {
             Container other = theirs.containerOrEmpty(field);
             Iterator<Difference<Node>> edits = baseValues.size() == 1 ? other.editsUpon(baseValues.get(0)) : null;
             Container all = edits == null
-                    ? children(at, field, baseValues, mine, other.seal())
+                    ? children(at, field, baseValues, mine, other.hash())
                     : edited(at, field, mine, edits);
             return all == mine ? merged : merged.with(field, all);
         }
@@ -364,8 +364,8 @@ public final class ThreeWayMerge {
      */
     private Container children(
             ConfigPath at, ChildField field, List<Container> bases, Container ours, Container theirs) {
-        if (bases.stream().allMatch(ours::isSealedAs)) {
-            return theirs.isSealedAs(ours) ? ours : theirs;
+        if (bases.stream().allMatch(ours::isHashedAs)) {
+            return theirs.isHashedAs(ours) ? ours : theirs;
         }
         Changes mine = new Changes(bases.get(0), ours);
         List<Changes> others = each(bases, base -> new Changes(base, theirs));
@@ -389,7 +389,7 @@ public final class ThreeWayMerge {
         return merged;
     }
 
-    /** Applies the unsealed edits of theirs to ours, child by child. */
+    /** Applies the unhashed edits of theirs to ours, child by child. */
     private Container edited(ConfigPath at, ChildField field, Container ours, Iterator<Difference<Node>> edits) {
         Container merged = ours;
         EditOwner owner = new EditOwner();

@@ -11,7 +11,7 @@ public final class ChangedFields {
     /** The field paths of each changed node, each with a final dot. The empty text stands for the whole node. */
     private final Map<ConfigPath, List<String>> fields = new HashMap<>();
 
-    /** Compares two sealed trees of one context. */
+    /** Compares two hashed trees of one context. */
     public ChangedFields(Tree from, Tree to) {
         TreeDiff.between(from, to, (NodeChange change) -> fields.put(change.path(), fieldsOf(change)));
     }

@@ -42,7 +42,7 @@ public final class ChangedPathHashes {
 
     private ChangedPathHashes() {}
 
-    /** Returns the summary of the differences between two sealed trees of one context. */
+    /** Returns the summary of the differences between two hashed trees of one context. */
     public static int[] between(Tree before, Tree after) {
         ChangedPathHashes places = new ChangedPathHashes();
         places.nodes(ROOT, before.root(), after.root());

@@ -18,7 +18,7 @@ public sealed interface Child {
     /** Returns the number of the child field. */
     int number();
 
-    /** Returns whether two sealed nodes have the same content in a child field; null stands for an empty one. */
+    /** Returns whether two hashed nodes have the same content in a child field; null stands for an empty one. */
     static boolean isSame(@Nullable Child one, @Nullable Child other) {
         if (one == other) {
             return true;
@@ -36,10 +36,10 @@ public sealed interface Child {
                 && Arrays.equals(mine.content, theirs.content);
     }
 
-    /** Seals a container; returns anything else unchanged. */
+    /** Hashes a container; returns anything else unchanged. */
     static @Nullable Child settled(@Nullable Child child) {
         return child instanceof Many many
-                ? new Many(many.field(), many.container().seal())
+                ? new Many(many.field(), many.container().hash())
                 : child;
     }
 

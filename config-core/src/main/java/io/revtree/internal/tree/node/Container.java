@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable map from keys to the children of one container: a sealed map, and edits on it that are not sealed yet. A
+ * Immutable map from keys to the children of one container: a hashed map, and edits on it that are not hashed yet. A
  * container without keys uses positions as keys, without gaps.
  */
 public sealed class Container permits VisibleChildren {
@@ -49,7 +49,7 @@ public sealed class Container permits VisibleChildren {
         return new Container(settled, NO_EDITS, -1);
     }
 
-    /** Returns the map of a sealed container. */
+    /** Returns the map of a hashed container. */
     public ProllyMap<Node> stored() {
         if (!edits.isEmpty()) {
             throw new IllegalStateException("a container with edits is not in its stored form");
@@ -57,8 +57,8 @@ public sealed class Container permits VisibleChildren {
         return settled;
     }
 
-    /** Returns whether both containers are sealed, and have the same children. */
-    public final boolean isSealedAs(Container other) {
+    /** Returns whether both containers are hashed, and have the same children. */
+    public final boolean isHashedAs(Container other) {
         return edits.isEmpty() && other.edits.isEmpty() && settled.isSameAs(other.settled);
     }
 
@@ -103,7 +103,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /**
-     * Returns the children that differ between two containers, by key. Either container may be unsealed, or null for an
+     * Returns the children that differ between two containers, by key. Either container may be unhashed, or null for an
      * empty one. Some of the children may turn out to be equal.
      */
     public static Iterator<Difference<Node>> differences(@Nullable Container from, @Nullable Container to) {
@@ -112,16 +112,16 @@ public sealed class Container permits VisibleChildren {
             return only == null ? Collections.emptyIterator() : new OneSide(only.entries(null), from != null);
         }
         if (from instanceof VisibleChildren before) {
-            return to instanceof VisibleChildren after ? before.differencesTo(after) : differences(from.seal(), to);
+            return to instanceof VisibleChildren after ? before.differencesTo(after) : differences(from.hash(), to);
         }
         if (from.settled == to.settled && !(to instanceof VisibleChildren)) {
             return new BothEdited(from, to);
         }
-        return from.seal().stored().diff(to.seal().stored());
+        return from.hash().stored().diff(to.hash().stored());
     }
 
     /**
-     * Returns the unsealed edits of this container as changes of another one, by key; null if they are not based on
+     * Returns the unhashed edits of this container as changes of another one, by key; null if they are not based on
      * that one.
      */
     public @Nullable Iterator<Difference<Node>> editsUpon(Container base) {
@@ -143,7 +143,7 @@ public sealed class Container permits VisibleChildren {
         };
     }
 
-    /** Counts unsealed edits, as {@link Node#edits} does. */
+    /** Counts unhashed edits, as {@link Node#edits} does. */
     int edits(int max) {
         if (edits.size() > max) {
             return edits.size();
@@ -152,7 +152,7 @@ public sealed class Container permits VisibleChildren {
         Iterator<Map.Entry<Key, MapEdit<Node>>> changes = edits.ascending();
         while (count <= max && changes.hasNext()) {
             Node child = changes.next().getValue().value();
-            count += child == null || child.isSealed() ? 1 : child.edits(max - count);
+            count += child == null || child.isHashed() ? 1 : child.edits(max - count);
         }
         return count;
     }
@@ -214,17 +214,17 @@ public sealed class Container permits VisibleChildren {
         return new Container(settled, edits.put(key, new MapEdit<>(key, child), owner), next);
     }
 
-    /** Returns this container sealed, with all its children. */
-    public Container seal() {
+    /** Returns this container hashed, with all its children. */
+    public Container hash() {
         if (edits.isEmpty()) {
             return this;
         }
-        List<MapEdit<Node>> sealed = new ArrayList<>(edits.size());
+        List<MapEdit<Node>> hashed = new ArrayList<>(edits.size());
         edits.ascending().forEachRemaining(entry -> {
             Node child = entry.getValue().value();
-            sealed.add(child == null ? entry.getValue() : new MapEdit<>(entry.getKey(), child.seal()));
+            hashed.add(child == null ? entry.getValue() : new MapEdit<>(entry.getKey(), child.hash()));
         });
-        return of(settled.apply(sealed));
+        return of(settled.apply(hashed));
     }
 
     /** All children of one container, for a comparison with an empty one. */
@@ -301,7 +301,7 @@ public sealed class Container permits VisibleChildren {
         }
     }
 
-    /** The entries that a cursor passes, with unsealed edits applied. */
+    /** The entries that a cursor passes, with unhashed edits applied. */
     private static final class EditedEntries implements Iterator<MapEntry<Node>> {
 
         private final MapCursor<Node> cursor;

@@ -21,16 +21,16 @@ final class ContentId {
 
     /** @param depth how many levels of children count; -1 for all */
     static BlobId of(Node node, int depth) {
-        return cut(node, depth).seal().id();
+        return cut(node, depth).hash().id();
     }
 
     /** @param depth how many levels below each child count; -1 for all */
     static BlobId of(Container container, int depth) {
-        Container sealed = cut(container, depth).seal();
-        if (sealed.isEmpty()) {
+        Container hashed = cut(container, depth).hash();
+        if (hashed.isEmpty()) {
             return StoredObject.encode(ObjectKind.CHUNK, List.of(), new byte[0]).id();
         }
-        RootLocation place = sealed.stored().rootPlace();
+        RootLocation place = hashed.stored().rootPlace();
         if (place instanceof RootLocation.Inside inside) {
             return StoredObject.encode(ObjectKind.CHUNK, inside.links(), inside.body())
                     .id();
@@ -61,7 +61,7 @@ final class ContentId {
         if (depth < 0) {
             return container;
         }
-        Container shallow = container instanceof VisibleChildren ? container.seal() : container;
+        Container shallow = container instanceof VisibleChildren ? container.hash() : container;
         EditOwner owner = new EditOwner();
         WorkMemory.Tally memory = new WorkMemory.Tally();
         Iterator<MapEntry<Node>> entries = shallow.entries(null);
@@ -69,9 +69,9 @@ final class ContentId {
             MapEntry<Node> entry = entries.next();
             Node child = cut(entry.value(), depth);
             if (child != entry.value()) {
-                Node sealed = child.seal();
-                memory.add(2 * sealed.heapBytes());
-                shallow = shallow.replace(entry.key(), sealed, owner);
+                Node hashed = child.hash();
+                memory.add(2 * hashed.heapBytes());
+                shallow = shallow.replace(entry.key(), hashed, owner);
             }
         }
         return shallow;

@@ -52,7 +52,7 @@ public final class DetachedNode {
             memory.add(change.messageBytes());
             changes.add(change.toConfigChange());
         });
-        TreeDiff.nodes(path, all, node == null ? null : node.seal(), tree.find(path));
+        TreeDiff.nodes(path, all, node == null ? null : node.hash(), tree.find(path));
         return changes;
     }
 }

@@ -51,7 +51,7 @@ final class ElementTrace {
     /**
      * Returns the position at which a restore must insert the element of a path; empty unless it was removed.
      *
-     * @param states sealed roots, from the one to restore to the present one
+     * @param states hashed roots, from the one to restore to the present one
      * @throws ShiftedElementException if an element on the path may be another one in the two states
      */
     static OptionalInt gap(TreeContext context, ResolvedPath route, List<Node> states) {

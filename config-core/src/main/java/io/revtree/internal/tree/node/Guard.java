@@ -21,7 +21,7 @@ public record Guard(
     /** The function that refuses a change by an exception. */
     public interface Judge {
 
-        /** Judges the change between two sealed trees of one context, without some places. */
+        /** Judges the change between two hashed trees of one context, without some places. */
         void judge(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped);
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node of the tree: its own fields in canonical form, and its child fields in ascending order of their numbers. To
- * seal a node settles its bytes and its id. Immutable, except that the message is parsed on first use.
+ * hash a node settles its bytes and its id. Immutable, except that the message is parsed on first use.
  */
 public final class Node implements LeafValue<Node> {
 
@@ -55,8 +55,8 @@ public final class Node implements LeafValue<Node> {
     private final Child[] children;
 
     /**
-     * The stored form of a sealed node: its body if it can be stored inside another object, otherwise its own object.
-     * Null if the node is not sealed.
+     * The stored form of a hashed node: its body if it can be stored inside another object, otherwise its own object.
+     * Null if the node is not hashed.
      */
     private final @Nullable Object form;
 
@@ -74,7 +74,7 @@ public final class Node implements LeafValue<Node> {
         this.form = form;
     }
 
-    /** Creates an unsealed node. */
+    /** Creates an unhashed node. */
     Node(NodeCodec codec, byte[] own, Child[] children) {
         this(codec, own, 0, own.length, children, null);
     }
@@ -222,12 +222,12 @@ public final class Node implements LeafValue<Node> {
     }
 
     /** Returns whether bytes and id are settled. */
-    public boolean isSealed() {
+    public boolean isHashed() {
         return form != null;
     }
 
     /**
-     * Counts the unsealed edits in this node and below it; many bytes count as several edits. Stops counting beyond
+     * Counts the unhashed edits in this node and below it; many bytes count as several edits. Stops counting beyond
      * {@code max}.
      */
     int edits(int max) {
@@ -245,14 +245,14 @@ public final class Node implements LeafValue<Node> {
         return count;
     }
 
-    /** Returns this node sealed with everything below it, or this node itself if it is sealed already. */
-    public Node seal() {
+    /** Returns this node hashed with everything below it, or this node itself if it is hashed already. */
+    public Node hash() {
         if (form != null) {
             return this;
         }
-        Node sealed = NodeBody.seal(withoutEmptyViews());
-        sealed.shareMessageOf(this);
-        return sealed;
+        Node hashed = NodeBody.hash(withoutEmptyViews());
+        hashed.shareMessageOf(this);
+        return hashed;
     }
 
     /** Returns this node without the containers of a projection in which nothing is visible. */
@@ -261,7 +261,7 @@ public final class Node implements LeafValue<Node> {
         for (Child child : children) {
             if (child instanceof Child.Many many
                     && many.container() instanceof VisibleChildren view
-                    && view.seal().isEmpty()) {
+                    && view.hash().isEmpty()) {
                 node = node.without(child.number());
             }
         }
@@ -284,7 +284,7 @@ public final class Node implements LeafValue<Node> {
     }
 
     /**
-     * Returns the object of a sealed node. If the node is stored inside another object, its own one is encoded for each
+     * Returns the object of a hashed node. If the node is stored inside another object, its own one is encoded for each
      * call.
      */
     StoredObject object() {
@@ -294,10 +294,10 @@ public final class Node implements LeafValue<Node> {
         if (form instanceof byte[] body) {
             return StoredObject.encode(ObjectKind.NODE, List.of(), body);
         }
-        throw new IllegalStateException("a node has no id before it is sealed");
+        throw new IllegalStateException("a node has no id before it is hashed");
     }
 
-    /** Returns whether two sealed nodes are equal, with everything below them. */
+    /** Returns whether two hashed nodes are equal, with everything below them. */
     public boolean isSameAs(Node other) {
         if (this == other) {
             return true;

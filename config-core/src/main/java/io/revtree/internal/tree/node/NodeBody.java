@@ -27,38 +27,38 @@ final class NodeBody {
 
     private NodeBody() {}
 
-    /** Seals a node with everything below it, and encodes its body. */
-    static Node seal(Node unsealed) {
-        boolean hasChildren = unsealed.childArray().length > 0;
-        Child[] children = hasChildren ? unsealed.childArray().clone() : Node.NO_CHILDREN;
+    /** Hashes a node with everything below it, and encodes its body. */
+    static Node hash(Node unhashed) {
+        boolean hasChildren = unhashed.childArray().length > 0;
+        Child[] children = hasChildren ? unhashed.childArray().clone() : Node.NO_CHILDREN;
         List<BlobId> links = hasChildren ? new ArrayList<>() : List.of();
-        byte[] own = unsealed.own();
+        byte[] own = unhashed.own();
         // The exact size for a node without children, which is most of them.
         ByteWriter body = new ByteWriter(ByteWriter.uvarintSize(own.length) + own.length + 1 + 64 * children.length);
         body.bytes(own);
         int ownTo = body.size();
         body.uvarint(children.length);
         for (int i = 0; i < children.length; i++) {
-            children[i] = seal(children[i], body, links);
+            children[i] = hash(children[i], body, links);
         }
         if (links.isEmpty() && body.size() <= LeafValue.INSIDE_BYTES_MAX) {
             byte[] inside = body.take();
-            return new Node(unsealed.codec(), inside, ownTo - own.length, ownTo, children, inside);
+            return new Node(unhashed.codec(), inside, ownTo - own.length, ownTo, children, inside);
         }
         if (body.size() > Envelope.BODY_BYTES_MAX) {
             throw new LimitExceededException(
-                    unsealed.type().fullName(),
+                    unhashed.type().fullName(),
                     "a node of " + body.size() + " bytes is over the bound of " + Envelope.BODY_BYTES_MAX);
         }
         StoredObject object = StoredObject.encode(ObjectKind.NODE, links, body);
         int from = object.bodyFrom();
-        return new Node(unsealed.codec(), object.body(), from + ownTo - own.length, from + ownTo, children, object);
+        return new Node(unhashed.codec(), object.body(), from + ownTo - own.length, from + ownTo, children, object);
     }
 
-    private static Child seal(Child child, ByteWriter body, List<BlobId> links) {
+    private static Child hash(Child child, ByteWriter body, List<BlobId> links) {
         body.uvarint(child.number());
         if (child instanceof Child.Single single) {
-            Node node = single.node().seal();
+            Node node = single.node().hash();
             byte[] inside = node.insideBody();
             if (inside != null) {
                 body.u8(SINGLE_INSIDE);
@@ -70,7 +70,7 @@ final class NodeBody {
             return node == single.node() ? single : new Child.Single(single.field(), node.codec(), node);
         }
         if (child instanceof Child.Many many) {
-            Container container = many.container().seal();
+            Container container = many.container().hash();
             RootLocation root = container.stored().rootPlace();
             boolean keyed = many.field().form() == ChildField.Form.KEYED;
             if (root instanceof RootLocation.Inside inside) {

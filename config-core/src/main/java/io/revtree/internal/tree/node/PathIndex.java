@@ -8,11 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index from paths to the messages that were read at them, for one sealed state of a tree. Programs read their
+ * An index from paths to the messages that were read at them, for one hashed state of a tree. Programs read their
  * configuration far more often than they change it, and a look-up here replaces parsing the path and walking the chunks.
  * Thread-safe.
  *
- * <p>A sealed state never changes, so no entry is ever wrong. Another state takes the index over, empty, after
+ * <p>A hashed state never changes, so no entry is ever wrong. Another state takes the index over, empty, after
  * {@value #READS_BEFORE_TAKEOVER} reads. States that are read less often, such as those of a busy branch, are only counted. A
  * full index takes no more entries.
  */
@@ -73,7 +73,7 @@ public final class PathIndex {
             if (state.bytes.get() + bytes <= bytesMax && state.messages.putIfAbsent(path, node.message()) == null) {
                 state.bytes.addAndGet(bytes);
             }
-        } else if (root.isSealed()) { // a transaction changes unsealed nodes in place
+        } else if (root.isHashed()) { // a transaction changes unhashed nodes in place
             count(root);
         }
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tree that is left if only the nodes of a {@link NodeSet} are visible. A node above a visible one keeps its key alone, and all
  * others are absent. Reads, hashes and differences work on it as on any tree, so none of them can depend on a hidden node. It is
- * built while it is read, and is not sealed.
+ * built while it is read, and is not hashed.
  */
 public final class Projection {
 

@@ -257,7 +257,7 @@ final class ResolvedPath {
         return length == 0 ? null : fields[length - 1];
     }
 
-    /** Returns how many children come before this one in its sealed container. */
+    /** Returns how many children come before this one in its hashed container. */
     long rank(TreeContext context, Node root) {
         Key key = toChild().keys[length - 1];
         Node owner = new ResolvedPath(path, from, fields, keys, length - 1, null).locate(context, root);

@@ -38,8 +38,8 @@ public final class SetState {
     private final boolean accepts;
     private final Map<ChildField, SetState> fields = new ConcurrentHashMap<>();
 
-    /** The children that were last sealed here; see {@link VisibleChildren}. */
-    final VisibleChildren.LastSealed lastSealed = new VisibleChildren.LastSealed();
+    /** The children that were last hashed here; see {@link VisibleChildren}. */
+    final VisibleChildren.LastHashed lastHashed = new VisibleChildren.LastHashed();
 
     // Each is computed on first use; a race computes it twice.
     private volatile @Nullable Children children;

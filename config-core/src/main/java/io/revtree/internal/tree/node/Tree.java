@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One state of a whole tree. An edit returns a new tree that shares all unchanged parts, or the same tree if nothing
- * changes. A new tree has no ids until it is sealed. Immutable, unless it is {@link #ownedBy owned}.
+ * changes. A new tree has no ids until it is hashed. Immutable, unless it is {@link #ownedBy owned}.
  */
 public final class Tree {
 
@@ -69,7 +69,7 @@ public final class Tree {
         this.owner = owner;
     }
 
-    /** Creates an unsealed tree from a message with its children. */
+    /** Creates an unhashed tree from a message with its children. */
     public static Tree of(TreeContext context, Message message) {
         Node root = new MessageSplitter(context, false, null).node(context.rootType(), message, null, ConfigPath.ROOT);
         return new Tree(context, root, null, null);
@@ -121,8 +121,8 @@ public final class Tree {
         if (other == context) {
             return this;
         }
-        Node converted = TreeConversion.edited(root.seal(), stored.in(context).root, rootCodec(other));
-        return new Tree(other, converted.seal(), schema, null);
+        Node converted = TreeConversion.edited(root.hash(), stored.in(context).root, rootCodec(other));
+        return new Tree(other, converted.hash(), schema, null);
     }
 
     private NodeCodec rootCodec(TreeContext other) {
@@ -130,9 +130,9 @@ public final class Tree {
         return other.codec(other.rootType());
     }
 
-    /** Returns the sealed tree of this schema in which nothing is set. */
+    /** Returns the hashed tree of this schema in which nothing is set. */
     public Tree emptied() {
-        return new Tree(context, context.unset(context.rootType()).seal(), null, null);
+        return new Tree(context, context.unset(context.rootType()).hash(), null, null);
     }
 
     public TreeContext context() {
@@ -143,23 +143,23 @@ public final class Tree {
         return root;
     }
 
-    /** Returns whether there are few unsealed edits, so that sealing takes no longer than a few commits. */
+    /** Returns whether there are few unhashed edits, so that hashing takes no longer than a few commits. */
     public boolean isLight() {
         return root.edits(EDITS_LIGHT_MAX) <= EDITS_LIGHT_MAX;
     }
 
     /** Returns this tree with its bytes and ids settled. The cost follows the edits. */
-    public Tree seal() {
-        return root.isSealed() ? this : new Tree(context, root.seal(), schema, null);
+    public Tree hash() {
+        return root.isHashed() ? this : new Tree(context, root.hash(), schema, null);
     }
 
-    /** Returns the hash of the content; only for sealed trees. */
+    /** Returns the hash of the content; only for hashed trees. */
     public BlobId id() {
         return root.id();
     }
 
     /**
-     * Adds the objects of this sealed tree to a batch, except those that are at the same place in another tree, which
+     * Adds the objects of this hashed tree to a batch, except those that are at the same place in another tree, which
      * must be completely in the store.
      */
     public void collectNew(@Nullable Tree base, ObjectBatch batch) {
@@ -216,9 +216,9 @@ public final class Tree {
     }
 
     /**
-     * Restores a node or a container to its state in another tree, which is sealed.
+     * Restores a node or a container to its state in another tree, which is hashed.
      *
-     * @param between sealed states that lead from the other tree to this one. They tell whether a position in a
+     * @param between hashed states that lead from the other tree to this one. They tell whether a position in a
      *     container without keys still belongs to the same element
      * @throws io.revtree.ShiftedElementException if it may not
      */
@@ -229,7 +229,7 @@ public final class Tree {
             if (!isInList(path)) {
                 return edit.restore(root, other.root);
             }
-            Tree now = seal();
+            Tree now = hash();
             if (now.isSameAt(path, other)) {
                 return root;
             }
@@ -380,7 +380,7 @@ public final class Tree {
         return container(route(path), path).size();
     }
 
-    /** Returns how many children come before this one in its sealed container. */
+    /** Returns how many children come before this one in its hashed container. */
     public long rank(ConfigPath child) {
         return DamageLocation.at(child, () -> route(child).rank(context, root));
     }
@@ -501,7 +501,7 @@ public final class Tree {
     }
 
     /**
-     * Returns whether two sealed trees are equal at a path: a node with everything below it, a container, or nothing.
+     * Returns whether two hashed trees are equal at a path: a node with everything below it, a container, or nothing.
      */
     public boolean isSameAt(ConfigPath path, Tree other) {
         ResolvedPath route = route(path);
@@ -512,7 +512,7 @@ public final class Tree {
         }
         ChildField container = route.container();
         if (container == null) {
-            return mine.seal().isSameAs(theirs.seal());
+            return mine.hash().isSameAs(theirs.hash());
         }
         return mine.containerOrEmpty(container)
                 .stored()
@@ -520,7 +520,7 @@ public final class Tree {
     }
 
     /**
-     * Returns whether two sealed trees are equal at a path in the own fields of a node, or in a container. An unset
+     * Returns whether two hashed trees are equal at a path in the own fields of a node, or in a container. An unset
      * single child counts as its default instance.
      */
     public boolean isOwnSameAt(ConfigPath path, Tree other) {

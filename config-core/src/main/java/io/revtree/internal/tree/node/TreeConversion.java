@@ -8,7 +8,7 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives sealed nodes the types of another schema. Their bytes stay, and so do their ids. Nodes of two schemas are never
+ * Gives hashed nodes the types of another schema. Their bytes stay, and so do their ids. Nodes of two schemas are never
  * mixed in one tree, because each node decodes its children with its own schema.
  */
 final class TreeConversion {
@@ -45,7 +45,7 @@ final class TreeConversion {
                 converted = converted.with(
                         field, edited(Container.differences(before, many.container()), start, codec(codec, field)));
             } else { // unknown children come from the store
-                Node alone = new Node(node.codec(), new byte[0], new Child[] {child}).seal();
+                Node alone = new Node(node.codec(), new byte[0], new Child[] {child}).hash();
                 converted = converted.with(stored(alone, codec).childArray()[0]);
             }
         }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes between two sealed trees of one context, in path order: a node before those below it, fields by name, children by key.
+ * The changes between two hashed trees of one context, in path order: a node before those below it, fields by name, children by key.
  * An added or removed subtree has a change for each of its nodes. Equal parts are skipped, and so is everything out of
  * scope, so the cost follows the wanted changes.
  */

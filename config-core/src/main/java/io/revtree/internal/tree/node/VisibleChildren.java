@@ -26,10 +26,10 @@ final class VisibleChildren extends Container {
     private final ChildField field;
     private final SetState state;
 
-    /** The result of the last {@link #seal} at a state. A client that reads by pages asks for the same hash with each page. */
-    static final class LastSealed {
+    /** The result of the last {@link #hash} at a state. A client that reads by pages asks for the same hash with each page. */
+    static final class LastHashed {
 
-        private record Entry(Container source, Container sealed) {}
+        private record Entry(Container source, Container hashed) {}
 
         private volatile SoftReference<@Nullable Entry> entry = new SoftReference<>(null);
     }
@@ -100,9 +100,9 @@ final class VisibleChildren extends Container {
 
     @Override
     public long size() {
-        Container sealed = sealedBefore();
-        if (sealed != null) {
-            return sealed.size();
+        Container hashed = hashedBefore();
+        if (hashed != null) {
+            return hashed.size();
         }
         long size = 0;
         for (Iterator<MapEntry<Node>> all = entries(null); all.hasNext(); all.next()) {
@@ -118,34 +118,34 @@ final class VisibleChildren extends Container {
 
     /** Returns an ordinary container with the visible children. The cost follows their number. */
     @Override
-    public Container seal() {
-        Container sealed = sealedBefore();
-        if (sealed == null) {
+    public Container hash() {
+        Container hashed = hashedBefore();
+        if (hashed == null) {
             EditOwner owner = new EditOwner();
-            sealed = empty;
+            hashed = empty;
             for (Iterator<MapEntry<Node>> all = entries(null); all.hasNext(); ) {
                 MapEntry<Node> child = all.next();
-                sealed = sealed.insert(child.key(), child.value(), owner);
+                hashed = hashed.insert(child.key(), child.value(), owner);
             }
-            sealed = sealed.seal();
-            state.lastSealed.entry = new SoftReference<>(new LastSealed.Entry(source, sealed));
+            hashed = hashed.hash();
+            state.lastHashed.entry = new SoftReference<>(new LastHashed.Entry(source, hashed));
         }
-        return sealed;
+        return hashed;
     }
 
-    private @Nullable Container sealedBefore() {
-        LastSealed.Entry last = state.lastSealed.entry.get();
-        return last != null && last.source.isSealedAs(source) ? last.sealed : null;
+    private @Nullable Container hashedBefore() {
+        LastHashed.Entry last = state.lastHashed.entry.get();
+        return last != null && last.source.isHashedAs(source) ? last.hashed : null;
     }
 
     @Override
     public ProllyMap<Node> stored() {
-        return seal().stored();
+        return hash().stored();
     }
 
     @Override
     Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
-        return seal().edited(key, child, growth, owner);
+        return hash().edited(key, child, growth, owner);
     }
 
     /** The results of a function that are not null. */

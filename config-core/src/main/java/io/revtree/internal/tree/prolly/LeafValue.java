@@ -5,7 +5,7 @@ import io.revtree.store.BlobId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a map: a sealed node, whose bytes and id are settled. It is stored inside the chunk or as an object of its
+ * A value of a map: a hashed node, whose bytes and id are settled. It is stored inside the chunk or as an object of its
  * own that the chunk links to, depending only on its content.
  *
  * @param <V> the implementing type

@@ -33,7 +33,7 @@ public final class Moves {
         this.likeness = likeness;
     }
 
-    /** Returns the new path by the old path of each node whose own key differs between two sealed trees of one context. */
+    /** Returns the new path by the old path of each node whose own key differs between two hashed trees of one context. */
     public static Map<ConfigPath, ConfigPath> between(TreeSchema schema, Tree before, Tree after) {
         Moves moves = new Moves(new Likeness(schema, before, after));
         moves.below(ConfigPath.ROOT, ConfigPath.ROOT, before.root(), after.root());

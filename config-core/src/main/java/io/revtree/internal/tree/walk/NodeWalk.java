@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A walk over the nodes of some types that differ between two sealed trees. It skips equal subtrees, and fields that
+ * A walk over the nodes of some types that differ between two hashed trees. It skips equal subtrees, and fields that
  * cannot lead to those types. Immutable.
  */
 public final class NodeWalk {

@@ -24,7 +24,7 @@ final class Contents {
     /**
      * The files of a folder at one time.
      *
-     * @param tree a sealed tree, of which only the covered nodes count
+     * @param tree a hashed tree, of which only the covered nodes count
      * @param formerTexts the encoded {@link FormerTexts} that lead from the texts in those files to the texts in the tree
      */
     record Snapshot(Tree tree, Coverage coverage, ByteString formerTexts) {}
@@ -121,12 +121,12 @@ final class Contents {
         return write(read(content));
     }
 
-    /** Returns a sealed tree whose secrets have the texts of a snapshot, or else of the commit, where they were only sealed anew. */
+    /** Returns a hashed tree whose secrets have the texts of a snapshot, or else of the commit, where they were only sealed anew. */
     Tree sealedLike(Snapshot model, Tree other) {
         return merger.carried(tree, new FormerTexts(secrets, model.formerTexts).renewed(other, model.tree));
     }
 
-    /** Returns the encoded links between two sealed trees that differ only in their sealing. */
+    /** Returns the encoded links between two hashed trees that differ only in their sealing. */
     ByteString links(Tree before, Tree after) {
         return new FormerTexts(secrets, ByteString.EMPTY).link(before, after).encoded();
     }
@@ -139,7 +139,7 @@ final class Contents {
                         sealedLike(files, to),
                         conflict -> MergeChoice.OURS)
                 .tree()
-                .seal();
+                .hash();
         return new Snapshot(patched, files.coverage, files.formerTexts);
     }
 }

@@ -41,7 +41,7 @@ final class Differences {
     }
 
     /**
-     * Compares two sealed trees with one context.
+     * Compares two hashed trees with one context.
      *
      * @param sealer seals the values that have become secrets since the files had them; null for a tree without secrets
      * @param former receives the texts that the sealer replaces
@@ -100,7 +100,7 @@ final class Differences {
         return ByteString.copyFrom(next.own());
     }
 
-    /** Returns the sealed tree that differs so from that of a commit. */
+    /** Returns the hashed tree that differs so from that of a commit. */
     static Tree applied(Tree anchor, List<Difference> differences) {
         EditOwner owner = new EditOwner();
         Node root = anchor.root();
@@ -118,6 +118,6 @@ final class Differences {
                     owner,
                     node -> difference.getIsAbsent() ? null : (node == null ? empty : node).withOwn(own));
         }
-        return anchor.withRoot(root).seal();
+        return anchor.withRoot(root).hash();
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 
 /**
- * The files of a folder, put together as one sealed tree that has nothing else. It is compared with others by hashes, so nodes that
+ * The files of a folder, put together as one hashed tree that has nothing else. It is compared with others by hashes, so nodes that
  * are equal are not read from the store.
  *
  * @param usedPatterns the patterns that have a file
@@ -55,7 +55,7 @@ record FileTree(Tree tree, Coverage coverage, Set<String> usedPatterns) {
                 progress.accept(done);
             }
         }
-        return new FileTree(tree.shared().seal(), coverage, used);
+        return new FileTree(tree.shared().hash(), coverage, used);
     }
 
     private static File file(Coverage coverage, ConfigPath path, Message message) {

@@ -134,7 +134,7 @@ final class FolderMerge {
         });
     }
 
-    /** Merges, and returns the sealed result. */
+    /** Merges, and returns the hashed result. */
     Tree merge(Function<Conflict, MergeChoice> decide) {
         TreeSecrets secrets =
                 repository.secrets().of(repository.schemas().next(head.commit().schema()));
@@ -148,7 +148,7 @@ final class FolderMerge {
         if (sides == fromBase) {
             refuse(doubts());
         }
-        result = merged(sides, decide).orThrow().seal();
+        result = merged(sides, decide).orThrow().hash();
         return result;
     }
 
@@ -163,7 +163,7 @@ final class FolderMerge {
         Merged merged = merged(from, ThreeWayMerge.UNDECIDED);
         Set<String> open = new HashSet<>(from.removals());
         merged.conflicts().forEach(conflict -> open.add((conflict.path() + " " + conflict.field()).strip()));
-        return new Effect(merged.tree().seal(), open);
+        return new Effect(merged.tree().hash(), open);
     }
 
     /** Returns the places at which the files differ from the tree, and no base tells for certain which side has changed. */

@@ -93,7 +93,7 @@ final class FolderSides {
     private boolean followsHead;
 
     /**
-     * Makes the sides from three sealed trees with one context.
+     * Makes the sides from three hashed trees with one context.
      *
      * @param isInOtherFolder tells the nodes that must not be removed
      */
@@ -116,8 +116,8 @@ final class FolderSides {
                         given.coverage().start(),
                         stored.coverage().start()),
                 new Given(head.root(), stored.tree().root(), given.tree().root()));
-        this.base = head.withRoot(Objects.requireNonNull(root.base)).seal();
-        this.files = head.withRoot(Objects.requireNonNull(root.file)).seal();
+        this.base = head.withRoot(Objects.requireNonNull(root.base)).hash();
+        this.files = head.withRoot(Objects.requireNonNull(root.file)).hash();
     }
 
     List<Tree> bases() {
@@ -127,7 +127,7 @@ final class FolderSides {
         }
         return addedByBoth.isEmpty()
                 ? List.of(base)
-                : List.of(base, base.withRoot(root).seal());
+                : List.of(base, base.withRoot(root).hash());
     }
 
     /** Returns the topmost nodes that the files would remove, and that stay because another folder has them. */
@@ -215,7 +215,7 @@ final class FolderSides {
     }
 
     private static @Nullable Node ifAnyChild(@Nullable Node node) {
-        return node == null || node.children().isEmpty() ? null : node.seal();
+        return node == null || node.children().isEmpty() ? null : node.hash();
     }
 
     /** Decides about a covered node that the files lack. */

@@ -75,7 +75,7 @@ final class Nodes {
                 field, before == null ? children.insert(key, after, owner) : children.replace(key, after, owner));
     }
 
-    /** Returns whether two nodes are both absent, or are sealed and equal. */
+    /** Returns whether two nodes are both absent, or are hashed and equal. */
     static boolean isSame(@Nullable Node one, @Nullable Node other) {
         return one == other || (one != null && other != null && one.isSameAs(other));
     }

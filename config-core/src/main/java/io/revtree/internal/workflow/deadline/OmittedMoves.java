@@ -67,7 +67,7 @@ record OmittedMoves(
         for (ConfigPath path : ends().toList()) {
             tree = tree.restore(path, after);
         }
-        return tree.seal();
+        return tree.hash();
     }
 
     /** Returns the old and the new paths, without those below a moved node. */

@@ -88,7 +88,7 @@ final class Recorder implements DeadlineGuard {
         if (merged == null) {
             return update;
         }
-        if (!update.tree().seal().id().equals(head.tree().id())) {
+        if (!update.tree().hash().id().equals(head.tree().id())) {
             refuseOverlap(branch, head, merged);
         }
         return new BranchUpdate.Change(update.tree());

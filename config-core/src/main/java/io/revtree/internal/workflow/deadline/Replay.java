@@ -165,7 +165,7 @@ final class Replay {
         for (ConfigPath path : edited) {
             completed = withAdded(completed, path);
         }
-        return completed == start ? next : followed(before, completed.seal(), after, conflict -> MergeChoice.OURS);
+        return completed == start ? next : followed(before, completed.hash(), after, conflict -> MergeChoice.OURS);
     }
 
     /** Returns a tree with a node as the newest omitted commit added it; the same tree if none did. */
@@ -179,6 +179,6 @@ final class Replay {
 
     /** Returns a tree with the change from one tree to another. */
     Tree carried(Tree from, Tree to, Tree onto, Function<Conflict, MergeChoice> decide) {
-        return merger.of(List.of(from), onto, to, decide).orThrow().seal();
+        return merger.of(List.of(from), onto, to, decide).orThrow().hash();
     }
 }

@@ -98,25 +98,25 @@ class ThreeWayMergeTest {
     }
 
     private ThreeWayMerge.Merged merge(UnaryOperator<Tree> ours, UnaryOperator<Tree> theirs) {
-        return merge(base, ours.apply(base).seal(), theirs.apply(base));
+        return merge(base, ours.apply(base).hash(), theirs.apply(base));
     }
 
-    /** Checks that unsealed trees merge like sealed ones. */
+    /** Checks that unhashed trees merge like hashed ones. */
     private static ThreeWayMerge.Merged merge(Tree base, Tree ours, Tree draft) {
-        ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, draft.seal(), FIELDS);
+        ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, draft.hash(), FIELDS);
         ThreeWayMerge.Merged late = ThreeWayMerge.of(base, ours, draft, FIELDS);
         assertThat(late.conflicts()).isEqualTo(merged.conflicts());
-        assertThat(late.tree().seal().id()).isEqualTo(merged.tree().seal().id());
+        assertThat(late.tree().hash().id()).isEqualTo(merged.tree().hash().id());
         return merged;
     }
 
     /** Checks that merges in both directions give the same as both edits one after the other. */
     private void assertMerges(UnaryOperator<Tree> ours, UnaryOperator<Tree> theirs) {
-        Tree both = theirs.apply(ours.apply(base)).seal();
+        Tree both = theirs.apply(ours.apply(base)).hash();
         assertThat(merge(ours, theirs).conflicts()).isEmpty();
-        assertThat(merge(ours, theirs).tree().seal().id()).isEqualTo(both.id());
+        assertThat(merge(ours, theirs).tree().hash().id()).isEqualTo(both.id());
         assertThat(merge(theirs, ours).conflicts()).isEmpty();
-        assertThat(merge(theirs, ours).tree().seal().id()).isEqualTo(both.id());
+        assertThat(merge(theirs, ours).tree().hash().id()).isEqualTo(both.id());
     }
 
     private void assertConflicts(UnaryOperator<Tree> ours, UnaryOperator<Tree> theirs, String... paths) {
@@ -210,8 +210,8 @@ class ThreeWayMergeTest {
     void anAtomicPolicyLetsNoTwoChangesOfOneNodeMerge() {
         ThreeWayMerge.Merged merged = ThreeWayMerge.of(
                 base,
-                level("1", 1).apply(base).seal(),
-                vendor("1", "v").apply(base).seal(),
+                level("1", 1).apply(base).hash(),
+                vendor("1", "v").apply(base).hash(),
                 ATOMIC);
         assertThat(paths(merged)).containsExactly("/adapters/1 ");
     }
@@ -276,8 +276,8 @@ class ThreeWayMergeTest {
     private Outcome fields(Tree from, Everything.Builder ours, Everything.Builder theirs) {
         Tree mine = from.put(path("/inventory/everything"), ours.build(), false);
         Tree other = from.put(path("/inventory/everything"), theirs.build(), false);
-        ThreeWayMerge.Merged merged = merge(from, mine.seal(), other);
-        ThreeWayMerge.Merged swapped = merge(from, other.seal(), mine);
+        ThreeWayMerge.Merged merged = merge(from, mine.hash(), other);
+        ThreeWayMerge.Merged swapped = merge(from, other.hash(), mine);
         return new Outcome(merged, swapped);
     }
 
@@ -285,8 +285,8 @@ class ThreeWayMergeTest {
 
         void merges() {
             assertThat(merged.conflicts()).isEmpty();
-            assertThat(merged.tree().seal().id())
-                    .isEqualTo(swapped.tree().seal().id());
+            assertThat(merged.tree().hash().id())
+                    .isEqualTo(swapped.tree().hash().id());
         }
 
         void conflict(String... fields) {
@@ -299,8 +299,8 @@ class ThreeWayMergeTest {
     void randomTreesObeyTheLawsOfMerges(@ForAll long seed) {
         Random random = new Random(seed);
         Tree draft = edited(random);
-        Tree ours = edited(random).seal();
-        Tree theirs = draft.seal();
+        Tree ours = edited(random).hash();
+        Tree theirs = draft.hash();
         assertThat(merged(base, base, theirs)).isEqualTo(theirs.id());
         assertThat(merged(base, ours, base)).isEqualTo(ours.id());
         assertThat(merged(base, ours, ours)).isEqualTo(ours.id());
@@ -310,35 +310,35 @@ class ThreeWayMergeTest {
         ThreeWayMerge.Merged other = ThreeWayMerge.of(base, theirs, ours, FIELDS);
         assertThat(paths(one)).isEqualTo(paths(other));
         if (one.conflicts().isEmpty()) {
-            assertThat(one.tree().seal().id()).isEqualTo(other.tree().seal().id());
-            assertThat(merged(base, one.tree().seal(), theirs))
+            assertThat(one.tree().hash().id()).isEqualTo(other.tree().hash().id());
+            assertThat(merged(base, one.tree().hash(), theirs))
                     .as("again")
-                    .isEqualTo(one.tree().seal().id());
+                    .isEqualTo(one.tree().hash().id());
         }
     }
 
     @Test
     void withSeveralBasesAValueIsTakenIfTheMergesWithEachBaseAgree() {
         UnaryOperator<Tree> start = tree -> level("1", 1).apply(level("2", 1).apply(tree));
-        Tree one = vendor("3", "one").apply(start.apply(base)).seal();
-        Tree other = vendor("4", "two").apply(start.apply(base)).seal();
-        Tree ours = vendor("4", "two").apply(level("1", 4).apply(one)).seal();
-        Tree theirs = vendor("3", "one").apply(level("2", 4).apply(other)).seal();
+        Tree one = vendor("3", "one").apply(start.apply(base)).hash();
+        Tree other = vendor("4", "two").apply(start.apply(base)).hash();
+        Tree ours = vendor("4", "two").apply(level("1", 4).apply(one)).hash();
+        Tree theirs = vendor("3", "one").apply(level("2", 4).apply(other)).hash();
         ThreeWayMerge.Merged merged =
                 ThreeWayMerge.of(List.of(one, other), ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED);
         assertThat(merged.conflicts()).isEmpty();
-        assertThat(merged.tree().seal().id())
-                .isEqualTo(level("2", 4).apply(ours).seal().id());
+        assertThat(merged.tree().hash().id())
+                .isEqualTo(level("2", 4).apply(ours).hash().id());
     }
 
     @Test
     void withSeveralBasesAValueInWhichTheMergesDifferIsAConflict() {
         Tree one = level("1", 1)
                 .apply(add("/adapters", adapter("x", 1)).apply(base))
-                .seal();
-        Tree other = level("1", 2).apply(remove("/adapters/9").apply(base)).seal();
-        Tree ours = level("5", 0).apply(one).seal();
-        Tree theirs = level("5", 0).apply(other).seal();
+                .hash();
+        Tree other = level("1", 2).apply(remove("/adapters/9").apply(base)).hash();
+        Tree ours = level("5", 0).apply(one).hash();
+        Tree theirs = level("5", 0).apply(other).hash();
         for (List<Tree> bases : List.of(List.of(one, other), List.of(other, one))) {
             ThreeWayMerge.Merged merged = ThreeWayMerge.of(bases, ours, theirs, FIELDS, ThreeWayMerge.UNDECIDED);
             assertThat(paths(merged)).containsExactly("/adapters/1 config.log_level", "/adapters/9 ", "/adapters/x ");
@@ -380,14 +380,14 @@ class ThreeWayMergeTest {
     }
 
     private Tree everything(Everything fields) {
-        return base.put(path("/inventory/everything"), fields, false).seal();
+        return base.put(path("/inventory/everything"), fields, false).hash();
     }
 
     @Property(tries = 300, shrinking = ShrinkingMode.OFF)
     void withSeveralBasesTheResultIsWhatTheMergesWithEachBaseAgreeOn(@ForAll long seed) {
         Random random = new Random(seed);
-        Tree one = random.nextInt(4) == 0 ? base : edited(random).seal();
-        Tree other = edited(random).seal();
+        Tree one = random.nextInt(4) == 0 ? base : edited(random).hash();
+        Tree other = edited(random).hash();
         Tree ours = mixed(random, one, other);
         Tree theirs = mixed(random, one, other);
         ThreeWayMerge.Merged both =
@@ -398,18 +398,18 @@ class ThreeWayMergeTest {
                 ThreeWayMerge.of(List.of(other, one), theirs, ours, FIELDS, ThreeWayMerge.UNDECIDED);
         assertThat(paths(turned)).isEqualTo(paths(both));
         assertThat(paths(swapped)).isEqualTo(paths(both));
-        assertThat(turned.tree().seal().id()).isEqualTo(both.tree().seal().id());
+        assertThat(turned.tree().hash().id()).isEqualTo(both.tree().hash().id());
 
         ThreeWayMerge.Merged first = ThreeWayMerge.of(one, ours, theirs, FIELDS);
         ThreeWayMerge.Merged second = ThreeWayMerge.of(other, ours, theirs, FIELDS);
         boolean agree = first.conflicts().isEmpty()
                 && second.conflicts().isEmpty()
-                && first.tree().seal().id().equals(second.tree().seal().id());
+                && first.tree().hash().id().equals(second.tree().hash().id());
         assertThat(both.conflicts().isEmpty()).as("seed %s", seed).isEqualTo(agree);
         if (agree) {
-            assertThat(both.tree().seal().id())
-                    .isEqualTo(first.tree().seal().id())
-                    .isEqualTo(swapped.tree().seal().id());
+            assertThat(both.tree().hash().id())
+                    .isEqualTo(first.tree().hash().id())
+                    .isEqualTo(swapped.tree().hash().id());
         }
         for (ThreeWayMerge.Merged single : List.of(first, second)) {
             assertThat(paths(single))
@@ -423,15 +423,15 @@ class ThreeWayMergeTest {
 
     /** Returns a side as criss-cross merges leave it: one of the bases or a merge of both, with a few edits or none. */
     private Tree mixed(Random random, Tree one, Tree other) {
-        Tree merged = ThreeWayMerge.of(base, one, other, FIELDS).tree().seal();
+        Tree merged = ThreeWayMerge.of(base, one, other, FIELDS).tree().hash();
         Tree from = List.of(one, other, merged, merged).get(random.nextInt(4));
-        return random.nextBoolean() ? from : edited(random, from).seal();
+        return random.nextBoolean() ? from : edited(random, from).hash();
     }
 
     private static Object merged(Tree base, Tree ours, Tree theirs) {
         ThreeWayMerge.Merged merged = ThreeWayMerge.of(base, ours, theirs, FIELDS);
         assertThat(merged.conflicts()).isEmpty();
-        return merged.tree().seal().id();
+        return merged.tree().hash().id();
     }
 
     private Tree edited(Random random) {

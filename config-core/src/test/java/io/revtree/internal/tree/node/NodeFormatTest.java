@@ -81,7 +81,7 @@ class NodeFormatTest {
 
     private Node single(Note note) {
         return Objects.requireNonNull(
-                tree.add(ConfigPath.parse("/notes"), note).seal().find(ConfigPath.parse("/notes/1")));
+                tree.add(ConfigPath.parse("/notes"), note).hash().find(ConfigPath.parse("/notes/1")));
     }
 
     private Node find(String path) {

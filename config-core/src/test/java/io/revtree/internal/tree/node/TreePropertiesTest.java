@@ -54,7 +54,7 @@ class TreePropertiesTest {
             tree = trees.write(tree, written);
             assertThat(tree.id())
                     .as("the order of edits does not matter")
-                    .isEqualTo(Tree.of(context, model).seal().id());
+                    .isEqualTo(Tree.of(context, model).hash().id());
             Tree reloaded = Tree.load(trees.freshContext(), tree.id(), null);
             assertThat(reloaded.read(ConfigPath.ROOT, -1)).isEqualTo(model);
             assertThat(trees.reachable(tree)).contains(tree.id());
@@ -90,7 +90,7 @@ class TreePropertiesTest {
                     ? replayed.restore(change.path(), to)
                     : replayed;
         }
-        assertThat(replayed.seal().id()).isEqualTo(to.id());
+        assertThat(replayed.hash().id()).isEqualTo(to.id());
     }
 
     /** Returns the parent of a changed node. If it is gone, the node is gone too. */

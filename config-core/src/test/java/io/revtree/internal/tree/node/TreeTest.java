@@ -74,7 +74,7 @@ class TreeTest {
     }
 
     @Test
-    void aTreeIsLightWithFewAndSmallUnsealedEdits() {
+    void aTreeIsLightWithFewAndSmallUnhashedEdits() {
         Tree few = base.add(path("/adapters"), adapter("x")).remove(path("/adapters/1"));
         Tree many = few;
         for (int i = 0; i < 100; i++) {
@@ -83,7 +83,7 @@ class TreeTest {
         Tree large = base.add(
                 path("/notes"), Note.newBuilder().setText("x".repeat(1 << 20)).build());
         assertThat(List.of(base, few, many, large)).extracting(Tree::isLight).containsExactly(true, true, false, false);
-        assertThat(List.of(many.seal(), large.seal())).allMatch(Tree::isLight);
+        assertThat(List.of(many.hash(), large.hash())).allMatch(Tree::isLight);
     }
 
     private static Message deep(Tree tree) {
@@ -237,7 +237,7 @@ class TreeTest {
             for (String key : List.of("a", "a\u0000b", "a,b", "ab", "b", "ä")) {
                 draft = draft.add(path("/adapters"), adapter(key));
             }
-            for (Tree tree : List.of(draft, draft.seal())) {
+            for (Tree tree : List.of(draft, draft.hash())) {
                 assertThat(keys(tree, "/adapters", null, "a")).containsExactly("a", "a%00b", "a%2Cb", "ab");
                 assertThat(keys(tree, "/adapters", "a", "a")).containsExactly("a%00b", "a%2Cb", "ab");
                 assertThat(keys(tree, "/adapters", "1", "a,")).containsExactly("a%2Cb");
@@ -316,9 +316,9 @@ class TreeTest {
             DynamicMessage dynamic = DynamicMessage.parseFrom(Adapter.getDescriptor(), changed.toByteString());
             Tree tree = base.update(path("/adapters/1"), dynamic, false);
             assertThat(tree.read(path("/adapters/1"), 0)).isEqualTo(changed);
-            assertThat(tree.seal().id())
+            assertThat(tree.hash().id())
                     .isEqualTo(base.update(path("/adapters/1"), changed, false)
-                            .seal()
+                            .hash()
                             .id());
         }
 
@@ -503,8 +503,8 @@ class TreeTest {
             Tree emptied = tree.remove(path("/notes/1")).remove(path("/notes/0"));
             assertThat(emptied.count(path("/notes"))).isZero();
             Voltha without = BASE.toBuilder().clearNotes().build();
-            assertThat(emptied.seal().id())
-                    .isEqualTo(Tree.of(context, without).seal().id());
+            assertThat(emptied.hash().id())
+                    .isEqualTo(Tree.of(context, without).hash().id());
         }
 
         @Test
@@ -516,7 +516,7 @@ class TreeTest {
                     .setNotes(0, Note.newBuilder().setText("changed"))
                     .build();
             Tree tree = base.put(path("/"), next, false);
-            assertThat(tree.seal().id()).isEqualTo(Tree.of(context, next).seal().id());
+            assertThat(tree.hash().id()).isEqualTo(Tree.of(context, next).hash().id());
             assertThat(tree.find(path("/adapters/3"))).isSameAs(base.find(path("/adapters/3")));
             assertThat(base.put(path("/adapters/x"), adapter("x"), false).exists(path("/adapters/x")))
                     .isTrue();
@@ -562,7 +562,7 @@ class TreeTest {
                             path("/adapters/2"),
                             adapter("2").toBuilder().setVendor("v").build(),
                             false);
-            assertThat(changed.restore(path("/"), base).seal().id()).isEqualTo(base.id());
+            assertThat(changed.restore(path("/"), base).hash().id()).isEqualTo(base.id());
             assertThat(changed.restore(path("/adapters/2"), base).read(path("/adapters/2"), 0))
                     .isEqualTo(adapter("2"));
             assertThat(changed.restore(path("/adapters/1"), base).exists(path("/adapters/1")))

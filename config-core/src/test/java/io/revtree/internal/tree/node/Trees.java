@@ -48,14 +48,14 @@ public final class Trees {
         return new TreeContext(type, new ObjectReader(store, 1 << 20), rules);
     }
 
-    /** Seals a tree and writes the objects that an already written tree lacks. */
+    /** Hashes a tree and writes the objects that an already written tree lacks. */
     public Tree write(Tree tree, @Nullable Tree beside) {
-        Tree sealed = tree.seal();
+        Tree hashed = tree.hash();
         ObjectBatch batch = new ObjectBatch();
-        sealed.collectNew(beside, batch);
+        hashed.collectNew(beside, batch);
         store.limits().cut(batch.blobs()).forEach(store::writeBlobs);
         batch.stored();
-        return sealed;
+        return hashed;
     }
 
     /** Returns every object that a written tree needs, found through links. Fails if one is missing. */
