@@ -3,7 +3,7 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, get} from './api.js';
 import * as places from './places.js';
 import {hrefOf, stateMark, titleOf} from './proposals.js';
-import {some} from './values.js';
+import {some} from './texts.js';
 
 const SHOWN_MAX = 3;
 

@@ -1,5 +1,5 @@
 // The columns of a list. A column is a JSON Pointer into each child, without its first slash: vlan, labels/site, routes/0/name.
-import {isSealed} from './secrets.js';
+import {isSealed} from './sealed.js';
 
 const DEFAULTS = 7;
 

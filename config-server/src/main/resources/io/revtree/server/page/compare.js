@@ -5,11 +5,12 @@ import {changes} from './changes.js';
 import {difference} from './difference.js';
 import {submitted} from './dom.js';
 import {commitAt} from './heading.js';
+import {differing} from './json.js';
 import {hasLines} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {proposeButton} from './proposals.js';
-import {commitLink, differing, shown} from './values.js';
+import {commitLink, shown} from './values.js';
 
 const SHOWN = 500;
 const COUNTED = 5000;

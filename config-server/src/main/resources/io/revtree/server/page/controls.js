@@ -3,7 +3,8 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {element, elements, report} from './dom.js';
 import {toJson} from './json.js';
 import {offerKeys} from './offered-keys.js';
-import {SecretField, secretField} from './secrets.js';
+import {SecretField, secretField} from './secret-field.js';
+import {CONTROLS} from './unsaved.js';
 import {grouped, linkAside, list, topField} from './violations.js';
 import {YamlEditor} from './yaml-editor.js';
 
@@ -16,18 +17,7 @@ const typeOf = (field) => field.wraps ?? field.type;
 export const isNested = (field) => field.repeated || ['map', 'message'].includes(typeOf(field));
 
 /** Returns the controls of the form that is shown, in the order of its fields. */
-export const controls = () => /** @type {Control[]} */ (elements('form [data-given]'));
-
-/**
- * Returns whether the user has changed the text of a control. A browser changes line breaks by itself.
- * @param {Control} control
- */
-export const isChanged = (control) => control.value !== control.dataset.given?.replace(/\r\n?/g, '\n');
-
-export const hasInput = () => controls().some(isChanged);
-
-/** Returns whether the user wants to leave the form that is shown. */
-export const mayLeave = () => !hasInput() || confirm('Leave this form? Its changes are not saved.');
+export const controls = () => /** @type {Control[]} */ (elements(CONTROLS));
 
 /**
  * Returns the control for a value that is not nested.

@@ -1,5 +1,6 @@
 // Input of forms that is not committed. The user is asked before leaving it, and the way back restores it.
-import {controls, hasInput, isChanged, unhide} from './controls.js';
+import {controls, unhide} from './controls.js';
+import {hasInput, isChanged} from './unsaved.js';
 import {reopening} from './value-editor.js';
 
 /**

@@ -2,6 +2,7 @@
 import {html, nothing} from './lit/lit-html.js';
 import * as edits from './edits.js';
 import {foldable} from './folds.js';
+import {differing} from './json.js';
 import {arrival} from './origins.js';
 import {hasLines, isNested, stepsIn} from './outline.js';
 import {isEqual, Pair} from './pairs.js';
@@ -9,10 +10,11 @@ import {pointerOf} from './pointers.js';
 import {putBackButton, putBackFrom} from './put-back.js';
 import {targetLink} from './references.js';
 import {covers} from './rights.js';
-import {isSealed, revealable} from './secrets.js';
+import {isSealed} from './sealed.js';
+import {revealable} from './secrets.js';
 import {distinct} from './texts.js';
 import {editButton} from './value-editor.js';
-import {commitLink, differing, shown, text} from './values.js';
+import {commitLink, shown, text} from './values.js';
 import {valueLines} from './yaml-lines.js';
 
 /** @import {Origins, Source} from './origins.js' */

@@ -5,7 +5,6 @@ import {asProblem} from './api.js';
 import {
   controls,
   input,
-  isChanged,
   isNested,
   reveal,
   showAt,
@@ -15,9 +14,9 @@ import {
   valueIn,
 } from './controls.js';
 import {submitted} from './dom.js';
-import {toJson} from './json.js';
+import {differing, toJson} from './json.js';
 import * as places from './places.js';
-import {differing} from './values.js';
+import {isChanged} from './unsaved.js';
 import {keysFor, yamlEditor, yamlOf} from './yaml-editor.js';
 
 /** @typedef {import('./controls.js').Control} Control */

@@ -1,7 +1,7 @@
 // A large change in few words: its numbers, its effect on reconcilers, and a card for each group of changes.
 import {html, nothing} from './lit/lit-html.js';
 import {card} from './changes.js';
-import {some} from './values.js';
+import {some} from './texts.js';
 
 /**
  * Shows the numbers of nodes by the kind of their change.

@@ -30,3 +30,13 @@ export function toJson(value) {
   const content = parts.join(',');
   return Array.isArray(value) ? `[${content}]` : `{${content}}`;
 }
+
+/**
+ * Returns the names of the fields that differ between two states of a node, either of which can be null.
+ * @param {Values | null} before
+ * @param {Values | null} after
+ */
+export const differing = (before, after) =>
+  [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter(
+    (name) => toJson(before?.[name]) !== toJson(after?.[name]),
+  );

@@ -2,7 +2,7 @@
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound, withQuery} from './api.js';
 import {follow, reconcilersOf, routeOf, showFeed, status} from './status.js';
-import {withoutColours} from './texts.js';
+import {number, withoutColours} from './texts.js';
 import {exactTime} from './values.js';
 
 /** The length from which a URL takes no further child. Proxies refuse URLs from 8 KB on. */
@@ -10,9 +10,6 @@ const CHILDREN_LENGTH_MAX = 5000;
 
 /** @typedef {Mark & {reconciler: string}} NamedMark */
 /** @typedef {import('./status.js').Feed<NamedMark[]> | null} MarksFeed */
-
-/** @param {number} count */
-export const number = (count) => count.toLocaleString('en');
 
 /**
  * Shows a text with the shape and the colour of a state.

@@ -1,7 +1,7 @@
 // Who set the fields of a node, and the leaves inside them.
 import {get, ifFound} from './api.js';
 import {hasShifted} from './positions.js';
-import {stateAt} from './steps.js';
+import {stateAt} from './states.js';
 
 /**
  * The commit that set a value.

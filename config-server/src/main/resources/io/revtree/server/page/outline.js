@@ -1,7 +1,7 @@
 // The shape of a JSON value, and the few words that tell it from others.
 import {toJson} from './json.js';
 import {member} from './pointers.js';
-import {isSealed, SEALED} from './secrets.js';
+import {isSealed, SEALED} from './sealed.js';
 import {distinct, isBlock, linesOf, lookAlike} from './texts.js';
 
 const TYPE = '@type';

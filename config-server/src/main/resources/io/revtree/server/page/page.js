@@ -6,7 +6,7 @@ import * as places from './places.js';
 import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
 import {checkView} from './check.js';
 import {compareView} from './compare.js';
-import {controls, mayLeave} from './controls.js';
+import {controls} from './controls.js';
 import {deadlines, followDeadlines} from './deadlines.js';
 import {element, elements, entered, submitted} from './dom.js';
 import {failure, unknownView, withoutRights} from './failures.js';
@@ -21,13 +21,13 @@ import {reconcilersLink, reconcilersView, warnings} from './reconcilers.js';
 import {refsView} from './refs.js';
 import {reviewView} from './review.js';
 import {forgetRights} from './rights.js';
-import {parseSearch, patternOf} from './search-text.js';
-import {refuseSecretSearch} from './secrets.js';
+import {parseSearch, patternOf, refuseSecretSearch} from './search-text.js';
+import {forgetStates} from './states.js';
 import {pollSoon, startPolling} from './status.js';
-import {forgetStates} from './steps.js';
 import {openSwitcher} from './switcher.js';
 import {toasts} from './toast.js';
 import {treeView} from './tree.js';
+import {mayLeave} from './unsaved.js';
 
 /** @type {Map<string, ViewLoader>} */
 const VIEWS = new Map(

@@ -1,9 +1,8 @@
 // Children of a container without keys. Their paths are positions, which move when others add or remove children.
 import {get} from './api.js';
-import {toJson} from './json.js';
+import {differing, toJson} from './json.js';
 import * as places from './places.js';
-import {stateAt} from './steps.js';
-import {differing} from './values.js';
+import {stateAt} from './states.js';
 
 /**
  * Returns the position in a path, and the children of its container in two commits, as texts. Returns null if the path has

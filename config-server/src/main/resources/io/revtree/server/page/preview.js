@@ -14,8 +14,9 @@ import {hrefOf, titleOf} from './proposals.js';
 import {passageChoice} from './protection.js';
 import {removalExtent} from './removal.js';
 import {covers} from './rights.js';
+import {some} from './texts.js';
 import {announce, toast, toastFailure} from './toast.js';
-import {firstLine, some, time} from './values.js';
+import {firstLine, time} from './values.js';
 import {checkedChanges, verdict} from './violations.js';
 
 const OVERTAKEN = 'Somebody changed this in the meantime. Above is what would change now.';

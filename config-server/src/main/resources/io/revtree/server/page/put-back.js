@@ -11,7 +11,7 @@ import * as places from './places.js';
 import {fieldPathOf, label, member, shortLabel, withValue} from './pointers.js';
 import {hasShifted} from './positions.js';
 import {covers, rightsAt, rightsAtEach} from './rights.js';
-import {stateAt} from './steps.js';
+import {stateAt} from './states.js';
 
 /**
  * Shows the button that puts a part back.

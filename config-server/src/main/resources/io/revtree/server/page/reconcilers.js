@@ -2,12 +2,12 @@
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound} from './api.js';
 import './keyed-list.js';
-import {arrivalsOf, followArrivals, mark, number, progress, span, tally} from './marks.js';
+import {arrivalsOf, followArrivals, mark, progress, span, tally} from './marks.js';
 import * as places from './places.js';
 import {covers, rightsAtEach} from './rights.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
-import {withoutColours} from './texts.js';
+import {number, withoutColours} from './texts.js';
 
 /** How many targets of one reconciler the view shows at a time. */
 const TARGETS = 50;

@@ -1,10 +1,11 @@
 // The form that gives a node another key.
 import {html} from './lit/lit-html.js';
 import {asProblem} from './api.js';
-import {controls, hasInput, input, showProblem, showViolations} from './controls.js';
+import {controls, input, showProblem, showViolations} from './controls.js';
 import {submitted} from './dom.js';
 import * as edits from './edits.js';
 import * as places from './places.js';
+import {hasInput} from './unsaved.js';
 
 /**
  * @param {Page} page

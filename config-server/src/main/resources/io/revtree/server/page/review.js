@@ -9,7 +9,8 @@ import * as places from './places.js';
 import {hrefOf, refreshing, stateMark, titleOf} from './proposals.js';
 import {IN_GROUPS, proposedChange} from './proposed-change.js';
 import {ask} from './question.js';
-import {HIDDEN_COMMIT, isHidden, some, time} from './values.js';
+import {some} from './texts.js';
+import {HIDDEN_COMMIT, isHidden, time} from './values.js';
 import {counted} from './violations.js';
 
 /**

@@ -7,7 +7,8 @@ import {entered, submitted} from './dom.js';
 import {childMarks, followChildren} from './marks.js';
 import * as places from './places.js';
 import {rightsAtEach} from './rights.js';
-import {badge, isSealed} from './secrets.js';
+import {isSealed} from './sealed.js';
+import {badge} from './secrets.js';
 import {distinct} from './texts.js';
 import {text} from './values.js';
 

@@ -1,4 +1,5 @@
 // The text of the search box: the arguments of the command find, with the quotes and blanks that people type.
+import {asProblem, get, Problem} from './api.js';
 import {segment} from './places.js';
 
 const FIELD = String.raw`[^\s=/"'][^\s=]*`;
@@ -14,6 +15,10 @@ const FORMS = [
   String.raw`(${FIELD})\s*=(?:\s*(["'])(.*?)\4${WORD_END}|(.*?)${VALUE_END})`,
 ];
 const CONDITION = new RegExp(String.raw`(?<=^|\s)(?:${FORMS.join('|')})`, 'g');
+
+/** The field path of a condition, whose brackets can have equals signs, and a step of it such as `[name=web]`. */
+const FIELD_PATH = /^(?:\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]|[^=])*/;
+const SELECTOR = /\[([^\]="]+)=(?:"(?:[^"\\]|\\.)*"|[^\]"])+\]/g;
 
 /**
  * Returns the place that a text searches, which is a key, a path, a pattern or empty, and its conditions as FIELD=VALUE.
@@ -33,3 +38,36 @@ export function parseSearch(text) {
  * @param {string} place
  */
 export const patternOf = (place) => (place.startsWith('/') ? place : `/**${place && `/${segment(place)}`}`);
+
+/**
+ * Throws if a search has a condition on a secret, or on an unknown field, which may be a misspelt secret. The server judges
+ * the fields, and gets a stand-in for each value.
+ * @param {string} pattern
+ * @param {string[]} where
+ * @param {string | null} at
+ */
+export async function refuseSecretSearch(pattern, where, at) {
+  if (!where.length || !(await get('/v1/schema', {path: '/', at})).secrets) return;
+  /** @param {string} condition */
+  const objection = async (condition) => {
+    try {
+      await get('/v1/find', {pattern, where: condition, at, dry_run: 'true'});
+      return '';
+    } catch (problem) {
+      if (![400, 403, 404, 422].includes(asProblem(problem).status)) throw problem;
+      return asProblem(problem).message;
+    }
+  };
+  for (const condition of where) {
+    const [path = ''] = FIELD_PATH.exec(condition) ?? [];
+    const [field, value] = [path.replace(SELECTOR, '[$1=x]'), condition.slice(path.length + 1)];
+    const refusal = await objection(`${field}=${value === 'null' || !value ? value : 'x'}`);
+    if (refusal.includes('is a secret'))
+      throw new Problem(
+        400,
+        `A secret cannot be searched by its value: ${field} is one, or has one. The value was not sent.`,
+        field,
+      );
+    if (refusal && refusal === (await objection(`${field}=null`))) throw new Problem(400, refusal);
+  }
+}

@@ -1,49 +1,21 @@
 // The history of a node: what each commit changed in its fields.
 import {html, nothing} from './lit/lit-html.js';
-import {get, ifFound} from './api.js';
 import {pairOf, WEAKENS} from './changes.js';
 import {toJson} from './json.js';
 import {isNested, nameOf, summaryOf} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {label, shortLabel, valueAt} from './pointers.js';
-import {secretChange, withoutSealed} from './secrets.js';
+import {secretChange, withoutSealed} from './sealed.js';
+import {stateAt} from './states.js';
 import {distinct, isBlock} from './texts.js';
 import {commitLink, text} from './values.js';
-
-const STATES = 1000;
 
 /** Greatest number of changes in the summary of a commit. */
 const SUMMARY = 3;
 
 /** Greatest number of values that a commit in the history of a node shows. */
 const STEPS = 6;
-
-/**
- * States of nodes at commits, which never change.
- * @type {Map<string, Promise<Values | null>>}
- */
-const states = new Map();
-
-/** Drops the states, because the part of them that the user may read can change. */
-export const forgetStates = () => states.clear();
-
-/**
- * Returns the fields of a node at a commit, or null if it does not exist there.
- * @param {string} path
- * @param {string} commit
- */
-export function stateAt(path, commit) {
-  const key = `${commit}${path}`;
-  let reading = states.get(key);
-  if (!reading) {
-    if (states.size > STATES) states.clear();
-    reading = ifFound(get('/v1/tree', {path, at: commit}));
-    reading.catch(() => states.delete(key));
-    states.set(key, reading);
-  }
-  return reading;
-}
 
 /**
  * Returns the states of a node before and after each commit of its log, by the ids of the commits. A commit that added or

@@ -2,11 +2,11 @@
 import {html, nothing} from './lit/lit-html.js';
 import {get, ifFound, send, withQuery} from './api.js';
 import {changes} from './changes.js';
-import {mark, number, readMarks, secondsUntil, span, tally} from './marks.js';
+import {mark, readMarks, secondsUntil, span, tally} from './marks.js';
 import * as places from './places.js';
 import {covers, rightsAt} from './rights.js';
 import {follow, poll, routeOf, showFeed, status} from './status.js';
-import {withoutColours} from './texts.js';
+import {number, withoutColours} from './texts.js';
 import {toast} from './toast.js';
 import {time} from './values.js';
 

@@ -1,4 +1,4 @@
-// Texts that need more than their plain form: those of several lines, and those with characters that cannot be seen.
+// Texts for people: those of several lines, those with characters that cannot be seen, and counts.
 
 const UNSEEN = /(?![ \t])[\p{C}\p{Z}\p{M}]/gu;
 
@@ -55,3 +55,9 @@ const TERMINAL_CODES = /\x1b(?:\[[0-?]*[ -/]*[@-~]?|\][^\x07\x1b\n]*\x07?|[ -/]*
 
 /** @param {string} output the words of a driver */
 export const withoutColours = (output) => output.replace(TERMINAL_CODES, '');
+
+/** @param {number} count */
+export const number = (count) => count.toLocaleString('en');
+
+/** @type {(count: number, noun: string) => string} */
+export const some = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;

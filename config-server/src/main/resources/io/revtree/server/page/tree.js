@@ -17,8 +17,9 @@ import {protectionNote} from './protection.js';
 import {referencesOf, referrers} from './references.js';
 import {renameForm} from './rename.js';
 import {covers, mayAdd, mayWriteAll, rightsAt, rightsAtEach} from './rights.js';
-import {isSealed} from './secrets.js';
-import {pairsOf, stateAt, steps} from './steps.js';
+import {isSealed} from './sealed.js';
+import {stateAt} from './states.js';
+import {pairsOf, steps} from './steps.js';
 import {placeStatus} from './targets.js';
 import {commitLink} from './values.js';
 

@@ -2,24 +2,14 @@
 import {html, nothing, render} from './lit/lit-html.js';
 import {loadAce} from './ace.js';
 import {asProblem, get, ifFound, Problem} from './api.js';
-import {
-  controls,
-  hasInput,
-  input,
-  mayLeave,
-  showAt,
-  showProblem,
-  showViolations,
-  submit,
-  submitByKeys,
-  valueIn,
-} from './controls.js';
+import {controls, input, showAt, showProblem, showViolations, submit, submitByKeys, valueIn} from './controls.js';
 import {element, submitted} from './dom.js';
 import * as edits from './edits.js';
 import {TypedJson} from './json.js';
 import * as places from './places.js';
 import {fieldPathOf, label, shortLabel, valueAt, withValue} from './pointers.js';
-import {isSealed} from './secrets.js';
+import {isSealed} from './sealed.js';
+import {hasInput, mayLeave} from './unsaved.js';
 import {keysFor, yamlEditor, yamlOf} from './yaml-editor.js';
 
 const ID = 'value';

@@ -4,7 +4,8 @@ import {elements} from './dom.js';
 import {toJson} from './json.js';
 import {isNested, summaryOf, typeOf} from './outline.js';
 import * as places from './places.js';
-import {badge, isSealed, SEALED, withoutSealed} from './secrets.js';
+import {isSealed, SEALED, withoutSealed} from './sealed.js';
+import {badge} from './secrets.js';
 import {distinct} from './texts.js';
 
 /** @type {[number, Intl.RelativeTimeFormatUnit][]} */
@@ -91,9 +92,6 @@ export function shown(value, other) {
   >`;
 }
 
-/** @type {(count: number, noun: string) => string} */
-export const some = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
-
 /** @param {Commit} commit */
 export const firstLine = (commit) => commit.message.split('\n')[0];
 
@@ -115,13 +113,3 @@ export const commitLink = (commit) =>
     : html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}
         ><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a
       >`;
-
-/**
- * Returns the names of the fields that differ between two states of a node, either of which can be null.
- * @param {Values | null} before
- * @param {Values | null} after
- */
-export const differing = (before, after) =>
-  [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter(
-    (name) => toJson(before?.[name]) !== toJson(after?.[name]),
-  );

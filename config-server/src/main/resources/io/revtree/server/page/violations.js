@@ -2,7 +2,7 @@
 import {html, nothing} from './lit/lit-html.js';
 import {changedFields, changes} from './changes.js';
 import * as places from './places.js';
-import {withoutSealed} from './secrets.js';
+import {withoutSealed} from './sealed.js';
 
 /**
  * Returns the field of its node that a violation is in; empty for the node as a whole. It can also be the name of a oneof.

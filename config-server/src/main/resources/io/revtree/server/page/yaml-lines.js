@@ -1,11 +1,12 @@
 // A value as lines of YAML that fold.
 import {html, nothing} from './lit/lit-html.js';
-import {mayLeave} from './controls.js';
 import {foldable} from './folds.js';
 import {isNested, lineCount, nameOf, namingStep, scalar, stepsIn, summaryOf, typeOf} from './outline.js';
 import {below} from './pointers.js';
-import {badge, isSealed} from './secrets.js';
+import {isSealed} from './sealed.js';
+import {badge} from './secrets.js';
 import {isBlock, linesOf} from './texts.js';
+import {mayLeave} from './unsaved.js';
 
 /** @import {Folds} from './folds.js' */
 
