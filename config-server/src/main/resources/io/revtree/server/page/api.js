@@ -216,6 +216,23 @@ export async function ifFound(reading) {
   }
 }
 
+/** The statuses that mean a wrong question, or one about a hidden place. */
+export const REFUSALS = [400, 403, 404, 422];
+
+/**
+ * Returns the problem for which a read is refused; null if it is answered.
+ * @param {Promise<unknown>} reading
+ */
+export async function objectionTo(reading) {
+  try {
+    await reading;
+    return null;
+  } catch (problem) {
+    if (REFUSALS.includes(asProblem(problem).status)) return asProblem(problem);
+    throw problem;
+  }
+}
+
 /**
  * Logs in with a token, which the browser then no longer needs. Returns the user.
  * @param {string} token

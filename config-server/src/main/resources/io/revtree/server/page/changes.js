@@ -5,6 +5,7 @@ import {hasLines} from './outline.js';
 import {Pair} from './pairs.js';
 import * as places from './places.js';
 import {secretNote} from './secrets.js';
+import {number} from './texts.js';
 import {shown} from './values.js';
 
 const KINDS = {ADD: 'added', REMOVE: 'removed', UPDATE: 'changed', LIST: 'changed'};
@@ -36,11 +37,7 @@ export function changes(list, count = list.length, options = {}) {
     <ol class="changes">
       ${list.map((change) => card(change, list.length, options))}
     </ol>
-    ${
-      count > list.length
-        ? html`<p class="note">… and ${(count - list.length).toLocaleString('en')} more changes.</p>`
-        : nothing
-    }`;
+    ${count > list.length ? html`<p class="note">… and ${number(count - list.length)} more changes.</p>` : nothing}`;
 }
 
 /**

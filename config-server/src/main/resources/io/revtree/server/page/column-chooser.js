@@ -1,7 +1,7 @@
 // The dialog that chooses the columns of a list.
 import {html, nothing, render} from './lit/lit-html.js';
 import {fullName, heading} from './columns.js';
-import {submitted} from './dom.js';
+import {newDialog, submitted} from './dom.js';
 import {text} from './values.js';
 
 const ROWS = 200;
@@ -21,10 +21,7 @@ export function chooseColumns(candidates, shown, apply) {
   const chosen = new Set(shown);
   let part = '';
 
-  const dialog = document.createElement('dialog');
-  dialog.className = 'columns';
-  dialog.setAttribute('aria-labelledby', 'columns-title');
-  document.body.append(dialog);
+  const dialog = newDialog({class: 'columns', 'aria-labelledby': 'columns-title'});
   const draw = () => render(view(), dialog);
 
   /** @param {string} column */
@@ -80,7 +77,6 @@ export function chooseColumns(candidates, shown, apply) {
     </form>`;
   };
 
-  dialog.addEventListener('close', () => dialog.remove(), {once: true});
   draw();
   dialog.showModal();
 }

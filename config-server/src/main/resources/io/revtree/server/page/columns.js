@@ -1,4 +1,5 @@
 // The columns of a list. A column is a JSON Pointer into each child, without its first slash: vlan, labels/site, routes/0/name.
+import {member} from './pointers.js';
 import {isSealed} from './sealed.js';
 
 const DEFAULTS = 7;
@@ -18,16 +19,8 @@ const NAMES = ['name', 'id', 'title', 'label'];
 /** @param {string} column */
 const stepsOf = (column) => column.split('/').map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
 
-/**
- * @param {Values} values
- * @param {string} column
- * @returns {any}
- */
-export const valueAt = (values, column) =>
-  stepsOf(column).reduce(
-    (value, step) => (value && typeof value === 'object' && Object.hasOwn(value, step) ? value[step] : undefined),
-    values,
-  );
+/** @type {(values: Values, column: string) => any} */
+export const valueAt = (values, column) => stepsOf(column).reduce(member, values);
 
 /**
  * Returns the first leaves of a child by their columns, the shallowest first.

@@ -3,7 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, ifFound} from './api.js';
 import {changes} from './changes.js';
 import {difference} from './difference.js';
-import {submitted} from './dom.js';
+import {problemLine, submitted} from './dom.js';
 import {commitAt} from './heading.js';
 import {differing} from './json.js';
 import {hasLines} from './outline.js';
@@ -100,7 +100,7 @@ export async function compareView(page, url) {
 function refusal(caught) {
   const {status, message} = asProblem(caught);
   if (![400, 403, 404, 410].includes(status)) throw caught;
-  return html`<p class="problem" role="alert">${message}</p>`;
+  return problemLine(message);
 }
 
 /**

@@ -10,6 +10,7 @@ import {protectionNote} from './protection.js';
 import {covers, mayAdd} from './rights.js';
 import {rows} from './rows.js';
 import {placeStatus} from './targets.js';
+import {number} from './texts.js';
 
 /**
  * @param {Page} page
@@ -36,7 +37,7 @@ export async function container(page, url, seen) {
   };
   return html`${crumbs(path, at)}
     <div class="head">
-      <h1 tabindex="-1">${places.title(path)} <small>${count.toLocaleString('en')}</small></h1>
+      <h1 tabindex="-1">${places.title(path)} <small>${number(count)}</small></h1>
       <div class="actions">
         ${!canAdd || isAdding ? nothing : html`<a class="button" href=${places.href(path, '', {add: '1'})}>Add</a>`}
         <a class="button" href=${places.link('/log', {path, at})}>History</a>

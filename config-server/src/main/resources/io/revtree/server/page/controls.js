@@ -1,6 +1,7 @@
 // The controls for values, which the form of a node and the editor of one value share.
 import {html, nothing, render} from './lit/lit-html.js';
-import {element, elements, report} from './dom.js';
+import {asProblem} from './api.js';
+import {element, elements, report, submitted} from './dom.js';
 import {toJson} from './json.js';
 import {offerKeys} from './offered-keys.js';
 import {SecretField, secretField} from './secret-field.js';
@@ -8,6 +9,7 @@ import {CONTROLS} from './unsaved.js';
 import {grouped, linkAside, list, topField} from './violations.js';
 import {YamlEditor} from './yaml-editor.js';
 
+/** @import {Problem} from './api.js' */
 /** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement | YamlEditor | SecretField} Control */
 
 /** @param {Field} field */
@@ -165,9 +167,25 @@ export function reveal(control) {
 }
 
 /**
+ * Returns the handler that submits a form. It clears the messages of the last attempt, and shows a problem at its field.
+ * @type {(save: () => Promise<void>, explain?: (problem: Problem) => Problem) => (event: Event) => Promise<void>}
+ */
+export const submitting = (save, explain) => async (event) => {
+  const shown = submitted(event);
+  showProblem(shown, null);
+  showViolations([]);
+  try {
+    await save();
+  } catch (caught) {
+    const problem = asProblem(caught);
+    showProblem(shown, explain?.(problem) ?? problem);
+  }
+};
+
+/**
  * Shows a problem and marks its field; null clears both.
  * @param {HTMLFormElement} shown
- * @param {import('./api.js').Problem | null} problem
+ * @param {Problem | null} problem
  */
 export function showProblem(shown, problem) {
   report(shown, problem?.message ?? '');

@@ -3,7 +3,7 @@
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, ifFound, send, withQuery} from './api.js';
 import {dismiss, isDismissed} from './dismissed.js';
-import {element} from './dom.js';
+import {element, refocus} from './dom.js';
 import './keyed-list.js';
 import * as places from './places.js';
 import {withoutColours} from './texts.js';
@@ -292,6 +292,5 @@ function draw() {
     deadlines,
   );
   // A button goes when its work is done.
-  if (focused && !focused.isConnected)
-    (element('section', deadlines) ?? element('main h1'))?.focus({preventScroll: true});
+  if (focused && !focused.isConnected) refocus(element('section', deadlines));
 }

@@ -1,6 +1,7 @@
 // How far branches are ahead of the server's own branch, and behind it.
 import {html, nothing} from './lit/lit-html.js';
 import {get} from './api.js';
+import {number} from './texts.js';
 
 /** How many revisions the server counts in one request. */
 const AT_ONCE = 50;
@@ -24,7 +25,7 @@ export async function divergences(branches, base) {
 }
 
 /** @type {(count: number, isExact: boolean, word: string) => string} */
-const counted = (count, isExact, word) => (count ? `${count.toLocaleString('en')}${isExact ? '' : '+'} ${word}` : '');
+const counted = (count, isExact, word) => (count ? `${number(count)}${isExact ? '' : '+'} ${word}` : '');
 
 /**
  * Shows a divergence in a few words. A branch at the commit of its base is even with it; that says more than "merged".

@@ -1,4 +1,5 @@
-// Access to the elements of the page, with their types.
+// Access to the elements of the page, with their types, and the common parts of forms and dialogs.
+import {html, nothing} from './lit/lit-html.js';
 
 /**
  * Returns the first element of a selector.
@@ -13,6 +14,12 @@ export const element = (selector, within = document) => within.querySelector(sel
  * @returns {HTMLElement[]}
  */
 export const elements = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+
+/**
+ * Gives the focus to an element, or else to the heading of the view, without scrolling.
+ * @param {HTMLElement | null} [preferred]
+ */
+export const refocus = (preferred) => (preferred ?? element('main h1'))?.focus({preventScroll: true});
 
 /**
  * Takes over the submission of a form, and returns the form.
@@ -52,6 +59,20 @@ export async function copy(button, shown = button) {
   getSelection()?.removeAllRanges();
   button.classList.add('copied');
   setTimeout(() => button.classList.remove('copied'), 1500);
+}
+
+/** @param {string | undefined} message */
+export const problemLine = (message) => (message ? html`<p class="problem" role="alert">${message}</p>` : nothing);
+
+/**
+ * Adds a dialog to the document, until it is closed.
+ * @param {Record<string, string>} attributes
+ */
+export function newDialog(attributes) {
+  const dialog = document.body.appendChild(document.createElement('dialog'));
+  for (const [name, value] of Object.entries(attributes)) dialog.setAttribute(name, value);
+  dialog.addEventListener('close', () => dialog.remove());
+  return dialog;
 }
 
 /**

@@ -120,7 +120,7 @@ export function edit(page, seen, values, changed, texts = {}) {
 export function putBack(page, seen, values, field, earlier) {
   const {path, fields} = seen.place;
   const together = field.oneof ? fields.filter((one) => one.oneof === field.oneof) : [field];
-  return preview(page, seen, put(fields, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]]))), {
+  return edit(page, seen, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]])), {
     title: `Put ${field.name} back`,
     action: 'Put back',
     message: `Put ${field.name} of ${path} back`,

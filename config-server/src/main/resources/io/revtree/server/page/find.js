@@ -1,6 +1,7 @@
 // Searches: for a path, for a key, for a text in all values, and by a pattern with conditions.
 import {html, nothing} from './lit/lit-html.js';
-import {asProblem, get, newest} from './api.js';
+import {asProblem, get, newest, objectionTo, REFUSALS} from './api.js';
+import {problemLine} from './dom.js';
 import {commitAt, state} from './heading.js';
 import * as places from './places.js';
 import {parseSearch, patternOf} from './search-text.js';
@@ -9,9 +10,6 @@ import {hints, lookUp, removals, topLists} from './top-lists.js';
 import {commitLink, text} from './values.js';
 
 const FIELDS = 5;
-
-/** The statuses that mean a wrong question, or one about a hidden place. */
-const REFUSALS = [400, 403, 404, 422];
 
 /**
  * A search as the URL has it.
@@ -43,7 +41,7 @@ export async function findView(_page, url) {
   } catch (caught) {
     const {status, message} = asProblem(caught);
     if (!REFUSALS.includes(status)) throw caught;
-    return help('This cannot be searched for', html`<p class="problem" role="alert">${message}</p>`);
+    return help('This cannot be searched for', problemLine(message));
   }
 }
 
@@ -56,21 +54,6 @@ const stateNote = ({given, at, commit}) =>
     : nothing;
 
 /**
- * Returns why a text is not a path of this tree; empty if it is one.
- * @param {string} path
- * @param {string} at
- */
-async function whyNoPath(path, at) {
-  try {
-    await get('/v1/schema', {path, at});
-    return '';
-  } catch (caught) {
-    if (!REFUSALS.includes(asProblem(caught).status)) throw caught;
-    return asProblem(caught).message;
-  }
-}
-
-/**
  * Goes to the node with a path or a key, and otherwise searches all values. Quotes ask for the search in any case.
  * @param {URL} url
  * @param {Question} question
@@ -80,7 +63,7 @@ async function byText(url, question) {
   const {given, place, at, commit, lists} = question;
   const isQuoted = given.trim() !== place;
   const isPath = !isQuoted && place.startsWith('/');
-  const noPath = isPath ? await whyNoPath(place, at) : '';
+  const noPath = isPath ? await objectionTo(get('/v1/schema', {path: place, at})) : null;
   if (isPath && !noPath) return {instead: places.href(place, at)};
   const sought = isQuoted ? place : place.replace(/(?<=.)\*+$/, '');
   const id = commit?.id ?? (await newest());
@@ -117,7 +100,7 @@ async function byText(url, question) {
             </ul>`
         : nothing
     }
-    ${noPath ? html`<p class="note">As a path, it leads nowhere: ${noPath}</p>` : nothing}
+    ${noPath ? html`<p class="note">As a path, it leads nowhere: ${noPath.message}</p>` : nothing}
     ${
       path
         ? html`<p class="note">

@@ -1,5 +1,6 @@
 // Which parts of a value are unfolded. Folded parts are not drawn, so the size of a value costs nothing until it is opened.
 import {html, nothing, render} from './lit/lit-html.js';
+import {number} from './texts.js';
 
 /** How many lines a drawing unfolds by itself, unless its caller says otherwise. */
 const LINES = 200;
@@ -72,7 +73,7 @@ export class Folds {
     const count = this.get(`${id} shown`) || first;
     const rest = parts.length - count;
     return html`${parts.slice(0, count).map(draw)}${
-      rest > 0 ? drawRest(rest.toLocaleString('en'), () => this.set(`${id} shown`, count + MORE_PARTS)) : nothing
+      rest > 0 ? drawRest(number(rest), () => this.set(`${id} shown`, count + MORE_PARTS)) : nothing
     }`;
   }
 }

@@ -1,19 +1,7 @@
 // The form of a node: a control for each field, or one editor for all of them as YAML.
 import {html, nothing} from './lit/lit-html.js';
 import {loadAce} from './ace.js';
-import {asProblem} from './api.js';
-import {
-  controls,
-  input,
-  isNested,
-  reveal,
-  showAt,
-  showProblem,
-  showViolations,
-  submitByKeys,
-  valueIn,
-} from './controls.js';
-import {submitted} from './dom.js';
+import {controls, input, isNested, reveal, showAt, showProblem, submitByKeys, submitting, valueIn} from './controls.js';
 import {differing, toJson} from './json.js';
 import * as places from './places.js';
 import {isChanged} from './unsaved.js';
@@ -53,18 +41,10 @@ export async function form(page, url, seen, {fields, values, submit}) {
     isYaml ? wholeNode(seen, values) : rows(seen, fields, values),
     isYaml || fields.some(isNested) ? loadAce() : null,
   ]);
-  /** @param {Event} event */
-  const send = async (event) => {
-    const shown = submitted(event);
-    showProblem(shown, null);
-    showViolations([]);
-    try {
-      const next = await submit(await body.changed());
-      if (next) await page.go(next, {discards: true});
-    } catch (problem) {
-      showProblem(shown, asProblem(problem));
-    }
-  };
+  const send = submitting(async () => {
+    const next = await submit(await body.changed());
+    if (next) await page.go(next, {discards: true});
+  });
   /** @param {Event & {target: Control, currentTarget: HTMLFormElement}} event */
   const edited = ({target, currentTarget}) => {
     showProblem(currentTarget, null);
@@ -76,15 +56,18 @@ export async function form(page, url, seen, {fields, values, submit}) {
     html`<a href=${places.href(path, '', {[parameter]: value})} aria-current=${isShown ? 'page' : nothing}>${text}</a>`;
   return html`<form class="fields panel" @submit=${send} @input=${edited} @keydown=${submitByKeys}>
     <nav class="modes" aria-label="Kind of editor">${tab('Fields', '1', !isYaml)} ${tab('YAML', 'yaml', isYaml)}</nav>
-    ${body.content}
-    <div id="other-violations"></div>
+    ${body.content} ${formFooter(page, path)}
+  </form>`;
+}
+
+/** @type {(page: Page, path: string) => unknown} */
+export const formFooter = (page, path) =>
+  html`<div id="other-violations"></div>
     <p class="pager">
       <button class="main">See the change</button>
       <button type="button" @click=${() => page.go(places.href(path), {discards: true})}>Cancel</button>
       <output id="field-problem" role="alert"></output>
-    </p>
-  </form>`;
-}
+    </p>`;
 
 /**
  * @param {Seen} seen

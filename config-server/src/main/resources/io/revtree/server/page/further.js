@@ -1,6 +1,7 @@
 // The rest of a long list, which is read page by page on request.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem} from './api.js';
+import {number} from './texts.js';
 
 /**
  * @typedef {object} Rest
@@ -40,7 +41,7 @@ class FurtherPages extends HTMLElement {
   /** @param {Rest} rest */
   #draw(rest) {
     const {offset, pages, isReading, fault} = this.#list;
-    const left = (rest.count - offset).toLocaleString('en');
+    const left = number(rest.count - offset);
     const label = isReading ? 'Reading …' : offset ? `Show more (${left} left)` : `Show the ${left} changes`;
     const button = html`<p class="pager">
       <button class="small" @click=${() => this.#readNext(rest)}>${label}</button>

@@ -1,7 +1,7 @@
 // A large change in few words: its numbers, its effect on reconcilers, and a card for each group of changes.
 import {html, nothing} from './lit/lit-html.js';
 import {card} from './changes.js';
-import {some} from './texts.js';
+import {number, some} from './texts.js';
 
 /**
  * Shows the numbers of nodes by the kind of their change.
@@ -11,9 +11,7 @@ export const counts = ({removed, moved, updated, added}) =>
   html`<p class="kinds">
     ${Object.entries({removed, renamed: moved, changed: updated, added})
       .filter(([, count]) => count)
-      .map(
-        ([kind, count]) => html`<span class=${kind}><b class="kind">${count.toLocaleString('en')} ${kind}</b></span> `,
-      )}
+      .map(([kind, count]) => html`<span class=${kind}><b class="kind">${number(count)} ${kind}</b></span> `)}
   </p>`;
 
 /**
@@ -53,7 +51,7 @@ export function groupCards(groups, membersOf = () => nothing) {
     }
     const others =
       kind === 'UPDATE'
-        ? `and ${(count - 1).toLocaleString('en')} more: the same edit in ${some(count, 'node')}`
+        ? `and ${number(count - 1)} more: the same edit in ${some(count, 'node')}`
         : `with ${some(count - 1, 'node')} inside`;
     return card(change, groups.length, {
       isLinked: false,

@@ -2,7 +2,7 @@
 import {html, nothing} from './lit/lit-html.js';
 import {asProblem, get, withQuery} from './api.js';
 import {changes} from './changes.js';
-import {copy, entered, submitted} from './dom.js';
+import {copy, entered, problemLine, submitted} from './dom.js';
 import {commitMarks, followArrivals} from './marks.js';
 import * as places from './places.js';
 import {putBackOf} from './put-back.js';
@@ -64,7 +64,7 @@ export async function commitView(page, url) {
   return {
     title: title || 'Commit',
     content: html`<p class="crumbs">
-        <a href=${places.link('/log')}>history</a> <span>/</span> <b>${commit.id.slice(0, 12)}</b>
+        <a href=${places.link('/log')}>history</a> <span>/</span> <b>${places.revision(commit.id)}</b>
       </p>
       <div class="head">
         <h1 tabindex="-1"><bdi>${title || untitled}</bdi></h1>
@@ -123,7 +123,7 @@ export async function logView(page, url) {
     content: html`<div class="head">
         <h1 tabindex="-1">History${path ? html` of <a href=${places.href(path)}><bdi>${path}</bdi></a>` : nothing}</h1>
       </div>
-      ${filterForm(page, filter)} ${problem ? html`<p class="problem" role="alert">${problem}</p>` : nothing}
+      ${filterForm(page, filter)} ${problemLine(problem)}
       <div class="panel" ?hidden=${problem}>
         <ol class="log">
           ${commits.map(
@@ -135,7 +135,7 @@ export async function logView(page, url) {
                   <a
                     class="then"
                     href=${places.href(path || '/', commit.id)}
-                    aria-label="View this state: ${commit.id.slice(0, 12)}"
+                    aria-label="View this state: ${places.revision(commit.id)}"
                     >View this state</a
                   >
                   ${commitId(commit)}

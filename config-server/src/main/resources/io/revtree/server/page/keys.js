@@ -1,6 +1,6 @@
 // Keys: arrows go through the tree once the focus is in the page's content.
 import {html, render} from './lit/lit-html.js';
-import {element, elements} from './dom.js';
+import {element, elements, newDialog} from './dom.js';
 import * as places from './places.js';
 
 const KEYS = [
@@ -70,10 +70,7 @@ function press(page, key) {
 }
 
 export function showKeys() {
-  const dialog = document.createElement('dialog');
-  dialog.className = 'keys';
-  dialog.setAttribute('aria-label', 'Keyboard shortcuts');
-  document.body.append(dialog);
+  const dialog = newDialog({class: 'keys', 'aria-label': 'Keyboard shortcuts'});
   render(
     html`<form method="dialog">
       <h1>Keys</h1>
@@ -91,6 +88,5 @@ export function showKeys() {
     </form>`,
     dialog,
   );
-  dialog.addEventListener('close', () => dialog.remove(), {once: true});
   dialog.showModal();
 }

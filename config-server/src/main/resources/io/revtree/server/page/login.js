@@ -1,7 +1,7 @@
 // The login form: a button for each issuer, and a field for a token. A later login is a dialog over the page.
 import {html, nothing, render} from './lit/lit-html.js';
 import {ROOT, asProblem, callerIfAny, login, withQuery} from './api.js';
-import {entered, holdOpen, report, submitted} from './dom.js';
+import {entered, holdOpen, problemLine, report, submitted} from './dom.js';
 import * as places from './places.js';
 
 /** The texts for the words with which the server returns a browser from a login that has failed. */
@@ -97,7 +97,7 @@ export function loginPage(loggedIn) {
         ? html`<p class="problem">This link has been used. Start the command again for a new one, or log in here.</p>`
         : nothing
     }
-    ${failure ? html`<p class="problem" role="alert">${failure}</p>` : nothing}`;
+    ${problemLine(failure)}`;
   return html`<main>${loginForm(introduction, (url) => location.assign(url), loggedIn)}</main>`;
 }
 

@@ -2,7 +2,7 @@
 import {toJson} from './json.js';
 import {member} from './pointers.js';
 import {isSealed, SEALED} from './sealed.js';
-import {distinct, isBlock, linesOf, lookAlike} from './texts.js';
+import {distinct, isBlock, linesOf, lookAlike, some} from './texts.js';
 
 const TYPE = '@type';
 const NAMES = ['name', 'id', 'key'];
@@ -65,8 +65,7 @@ export function scalar(value, other) {
 }
 
 /** @param {string} text */
-export const shortened = (text) =>
-  (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text).replaceAll('\n', ' ');
+const shortened = (text) => (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text).replaceAll('\n', ' ');
 
 /**
  * Counts the lines of a value, up to a limit.
@@ -144,7 +143,7 @@ export function nameOf(value) {
 export function summaryOf(value, neighbour) {
   if (Array.isArray(value)) {
     const names = value.slice(0, LEAVES_SHOWN).map((one) => (isComposite(one) ? nameOf(one) : shortened(scalar(one))));
-    const count = `${value.length.toLocaleString('en')} ${value.length === 1 ? 'item' : 'items'}`;
+    const count = some(value.length, 'item');
     return names.every(Boolean) ? `${count}: ${names.join(', ')}${value.length > names.length ? ', …' : ''}` : count;
   }
   const leaves = firstLeaves(value);

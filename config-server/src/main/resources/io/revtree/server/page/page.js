@@ -8,7 +8,7 @@ import {checkView} from './check.js';
 import {compareView} from './compare.js';
 import {controls} from './controls.js';
 import {deadlines, followDeadlines} from './deadlines.js';
-import {element, elements, entered, submitted} from './dom.js';
+import {element, elements, entered, refocus, submitted} from './dom.js';
 import {failure, unknownView, withoutRights} from './failures.js';
 import {findView} from './find.js';
 import {commitView, logView} from './history.js';
@@ -239,7 +239,7 @@ function redraw() {
   draw();
   if (!before || (focused.isConnected && meaning(focused) === before)) return;
   const same = elements('main a, main button').find((one) => meaning(one) === before);
-  (same ?? element('main h1'))?.focus({preventScroll: true});
+  refocus(same);
 }
 
 function draw() {
@@ -383,7 +383,7 @@ function leave(discards) {
 function arrive(url, scroll) {
   /** @type {HTMLInputElement} */ (element('.top input')).value = url.searchParams.get('text') ?? '';
   const back = elements('main .item').find((item) => item instanceof HTMLAnchorElement && item.pathname === cameFrom);
-  (controls().find((control) => control.offsetParent) ?? back ?? element('main h1'))?.focus({preventScroll: true});
+  refocus(controls().find((control) => control.offsetParent) ?? back);
   scrollTo(0, scroll);
 }
 

@@ -6,7 +6,7 @@ import {idOf} from './conflict-sides.js';
 import {choices} from './conflicts.js';
 import {deadlineChoice} from './deadline-choice.js';
 import {track} from './deadlines.js';
-import {element, holdOpen, submitted} from './dom.js';
+import {element, holdOpen, newDialog, problemLine, refocus, submitted} from './dom.js';
 import {commit, dryRun} from './dry-runs.js';
 import {effects, groupCards} from './groups.js';
 import * as places from './places.js';
@@ -84,9 +84,7 @@ export async function preview(page, change) {
   let saving = /** @type {Promise<void> | null} */ (null);
   let isLeft = false;
 
-  const dialog = document.createElement('dialog');
-  dialog.setAttribute('aria-labelledby', 'preview-title');
-  document.body.append(dialog);
+  const dialog = newDialog({'aria-labelledby': 'preview-title'});
   const draw = () => render(view(), dialog);
   const deadline = deadlineChoice(page.branch, draw);
   const messageField = () => /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
@@ -199,9 +197,8 @@ export async function preview(page, change) {
         </div>
         <div class="decision">
           <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>
-          ${deadline.view()} ${passageChoice(page, passage, choosePassage)}
-          ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
-          ${result && isRefused() ? html`<p class="problem" role="alert">${verdict(result)}</p>` : nothing}
+          ${deadline.view()} ${passageChoice(page, passage, choosePassage)} ${problemLine(fault)}
+          ${result && isRefused() ? problemLine(verdict(result)) : nothing}
           ${hasViolations() && mayIgnoreRules() ? ignoreBox() : nothing}
           <footer>
             <span
@@ -225,7 +222,6 @@ export async function preview(page, change) {
   await new Promise((resolve) => {
     dialog.addEventListener('close', resolve, {once: true});
   });
-  dialog.remove();
   await saving; // the browser's Back closes any dialog
   const {proposal} = /** @type {Partial<Outcome>} */ (made ?? {});
   if (isLeft) {
@@ -238,10 +234,9 @@ export async function preview(page, change) {
   }
   if (made) {
     // The focus has returned to the button, which means the opposite as soon as a live change or this reload is drawn.
-    const focusHeading = () => element('main h1')?.focus({preventScroll: true});
-    focusHeading();
+    refocus();
     await page.again();
-    focusHeading();
+    refocus();
   } else if (shown.result && hasViolations()) {
     change.refused?.(shown.result);
   }

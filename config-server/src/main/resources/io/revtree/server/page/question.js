@@ -1,7 +1,7 @@
 // A dialog that asks for a few words before an action.
-import {html, nothing, render} from './lit/lit-html.js';
+import {html, render} from './lit/lit-html.js';
 import {asProblem} from './api.js';
-import {holdOpen, submitted} from './dom.js';
+import {holdOpen, newDialog, problemLine, submitted} from './dom.js';
 import {toastFailure} from './toast.js';
 
 /**
@@ -17,9 +17,7 @@ import {toastFailure} from './toast.js';
 export function ask({title, action, isDanger, content, submit}) {
   let fault = '';
   let isWaiting = false;
-  const dialog = document.createElement('dialog');
-  dialog.className = 'question';
-  dialog.setAttribute('aria-labelledby', 'question-title');
+  const dialog = newDialog({class: 'question', 'aria-labelledby': 'question-title'});
   /** @param {Event} event */
   const send = async (event) => {
     const form = submitted(event);
@@ -40,7 +38,7 @@ export function ask({title, action, isDanger, content, submit}) {
     render(
       html`<form class="decision" @submit=${send}>
         <h1 id="question-title">${title}</h1>
-        ${content()} ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+        ${content()} ${problemLine(fault)}
         <footer>
           ${isWaiting ? html`<b role="status">Saving …</b>` : html`<button type="button" @click=${() => dialog.close()}>Cancel</button>`}
           <button class="main ${isDanger ? 'danger' : ''}" ?disabled=${isWaiting}>${action}</button>
@@ -49,8 +47,6 @@ export function ask({title, action, isDanger, content, submit}) {
       dialog,
     );
   };
-  dialog.addEventListener('close', () => dialog.remove(), {once: true});
-  document.body.append(dialog);
   draw();
   holdOpen(dialog, () => isWaiting);
   dialog.showModal();

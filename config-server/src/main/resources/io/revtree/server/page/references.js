@@ -4,6 +4,7 @@ import {html, nothing, render} from './lit/lit-html.js';
 import {get} from './api.js';
 import * as places from './places.js';
 import {pointerOf} from './pointers.js';
+import {number} from './texts.js';
 
 const REFERRERS_MAX = 50;
 
@@ -97,9 +98,9 @@ export const referrers = (references, {place, at}) =>
         ${target === place.path ? nothing : html`<small>refers to <bdi>${target}</bdi></small>`}
       </li>`;
     const rest = to_count - to.length;
-    return html`<h2>Referred to by <small>${to_count.toLocaleString('en')}</small></h2>
+    return html`<h2>Referred to by <small>${number(to_count)}</small></h2>
       <ul class="referrers panel">
         ${to.map(line)}
       </ul>
-      ${rest ? html`<p class="note">… and ${rest.toLocaleString('en')} more; <code>revtree refs</code> lists all.</p>` : nothing}`;
+      ${rest ? html`<p class="note">… and ${number(rest)} more; <code>revtree refs</code> lists all.</p>` : nothing}`;
   });

@@ -1,6 +1,7 @@
 // The extent of a removal: how many nodes of each kind go with the one that the user has chosen.
 import {html, nothing} from './lit/lit-html.js';
 import * as places from './places.js';
+import {number} from './texts.js';
 
 const together = new Intl.ListFormat('en-GB');
 
@@ -37,13 +38,13 @@ function countsByKind(changes) {
  */
 export function removalExtent({changes, change_count}) {
   const counts = countsByKind(changes);
-  const parts = [...counts].map(([kind, count]) => `${kind} (${count.toLocaleString('en')})`);
+  const parts = [...counts].map(([kind, count]) => `${kind} (${number(count)})`);
   const rest = change_count - changes.length;
-  if (rest) parts.push(`${rest.toLocaleString('en')} more of these or other kinds`);
+  if (rest) parts.push(`${number(rest)} more of these or other kinds`);
   const all = [...counts.values()].reduce((sum, count) => sum + count, rest);
   return all
     ? html`<p class="problem extent">
-        This also removes <b>${all === 1 ? 'one node' : `${all.toLocaleString('en')} nodes`}</b> inside it:
+        This also removes <b>${all === 1 ? 'one node' : `${number(all)} nodes`}</b> inside it:
         ${together.format(parts)}.
       </p>`
     : nothing;

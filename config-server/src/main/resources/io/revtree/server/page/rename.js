@@ -1,9 +1,8 @@
 // The form that gives a node another key.
 import {html} from './lit/lit-html.js';
-import {asProblem} from './api.js';
-import {controls, input, showProblem, showViolations} from './controls.js';
-import {submitted} from './dom.js';
+import {controls, input, submitting} from './controls.js';
 import * as edits from './edits.js';
+import {formFooter} from './form.js';
 import * as places from './places.js';
 import {hasInput} from './unsaved.js';
 
@@ -26,30 +25,17 @@ export function renameForm(page, seen) {
         <div id="field-${i}-violations"></div>
       </td>
     </tr>`;
-  /** @param {Event} event */
-  const send = async (event) => {
-    const shown = submitted(event);
-    showProblem(shown, null);
-    showViolations([]);
+  const send = submitting(async () => {
     const typed = controls().map(({value}) => escaped(value));
-    try {
-      const made = hasInput() ? await edits.move(page, seen, typed.join(',')) : {path};
-      if (made) await page.go(places.href(made.path), {discards: true});
-    } catch (problem) {
-      showProblem(shown, asProblem(problem));
-    }
-  };
+    const made = hasInput() ? await edits.move(page, seen, typed.join(',')) : {path};
+    if (made) await page.go(places.href(made.path), {discards: true});
+  });
   return html`<form class="fields panel rename" @submit=${send}>
     <table class="fields">
       <tbody>
         ${names.map(row)}
       </tbody>
     </table>
-    <div id="other-violations"></div>
-    <p class="pager">
-      <button class="main">See the change</button>
-      <button type="button" @click=${() => page.go(places.href(path), {discards: true})}>Cancel</button>
-      <output id="field-problem" role="alert"></output>
-    </p>
+    ${formFooter(page, path)}
   </form>`;
 }

@@ -9,7 +9,7 @@ import * as places from './places.js';
 import {rightsAtEach} from './rights.js';
 import {isSealed} from './sealed.js';
 import {badge} from './secrets.js';
-import {distinct} from './texts.js';
+import {distinct, number} from './texts.js';
 import {text} from './values.js';
 
 const ROWS = 100;
@@ -140,8 +140,8 @@ export async function rows(page, url, seen, count) {
     ${
       sort && !isSorted
         ? html`<p class="note" role="status">
-            This is the order of the keys: only up to ${SORTED_MAX.toLocaleString('en')} children are sorted by a
-            column. Narrow the list by the beginning of the keys.
+            This is the order of the keys: only up to ${number(SORTED_MAX)} children are sorted by a column. Narrow the
+            list by the beginning of the keys.
           </p>`
         : nothing
     }

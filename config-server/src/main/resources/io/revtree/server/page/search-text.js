@@ -1,5 +1,5 @@
 // The text of the search box: the arguments of the command find, with the quotes and blanks that people type.
-import {asProblem, get, Problem} from './api.js';
+import {get, objectionTo, Problem} from './api.js';
 import {segment} from './places.js';
 
 const FIELD = String.raw`[^\s=/"'][^\s=]*`;
@@ -49,25 +49,18 @@ export const patternOf = (place) => (place.startsWith('/') ? place : `/**${place
 export async function refuseSecretSearch(pattern, where, at) {
   if (!where.length || !(await get('/v1/schema', {path: '/', at})).secrets) return;
   /** @param {string} condition */
-  const objection = async (condition) => {
-    try {
-      await get('/v1/find', {pattern, where: condition, at, dry_run: 'true'});
-      return '';
-    } catch (problem) {
-      if (![400, 403, 404, 422].includes(asProblem(problem).status)) throw problem;
-      return asProblem(problem).message;
-    }
-  };
+  const objection = (condition) => objectionTo(get('/v1/find', {pattern, where: condition, at, dry_run: 'true'}));
   for (const condition of where) {
     const [path = ''] = FIELD_PATH.exec(condition) ?? [];
     const [field, value] = [path.replace(SELECTOR, '[$1=x]'), condition.slice(path.length + 1)];
     const refusal = await objection(`${field}=${value === 'null' || !value ? value : 'x'}`);
-    if (refusal.includes('is a secret'))
+    if (refusal?.message.includes('is a secret'))
       throw new Problem(
         400,
         `A secret cannot be searched by its value: ${field} is one, or has one. The value was not sent.`,
         field,
       );
-    if (refusal && refusal === (await objection(`${field}=null`))) throw new Problem(400, refusal);
+    if (refusal && refusal.message === (await objection(`${field}=null`))?.message)
+      throw new Problem(400, refusal.message);
   }
 }

@@ -2,7 +2,7 @@
 // view, and any input in it, stays untouched.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, get} from './api.js';
-import {element, elements} from './dom.js';
+import {element, elements, refocus} from './dom.js';
 
 /** The pause between polls: while targets are being called, at rest, and in a tree without reconcilers. */
 const BUSY_MILLIS = 1000;
@@ -121,8 +121,7 @@ class LiveStatus extends HTMLElement {
     this.classList.toggle('outdated', !!this.feed?.isInherited);
     render(this.#template(), this);
     // A button goes when its work is done. The keyboard then continues from the heading above it.
-    if (focused && !focused.isConnected)
-      ((section?.isConnected && element('[tabindex]', section)) || element('main h1'))?.focus({preventScroll: true});
+    if (focused && !focused.isConnected) refocus(section?.isConnected ? element('[tabindex]', section) : null);
   }
 }
 

@@ -8,7 +8,7 @@ import * as places from './places.js';
 import {label, shortLabel, valueAt} from './pointers.js';
 import {secretChange, withoutSealed} from './sealed.js';
 import {stateAt} from './states.js';
-import {distinct, isBlock} from './texts.js';
+import {distinct, isBlock, number} from './texts.js';
 import {commitLink, text} from './values.js';
 
 /** Greatest number of changes in the summary of a commit. */
@@ -113,13 +113,13 @@ export function steps(path, log, pairs) {
     const changed = [...(pair?.differences() ?? [])];
     return html`<li>
       ${commitLink(commit)}
-      <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${commit.id.slice(0, 12)}"
+      <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${places.revision(commit.id)}"
         >View this state</a
       >
       ${
         changed.length
           ? html`<ul class="steps">
-              ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, pair?.after)}</li>`)}${changed.length > STEPS ? html`<li>and ${(changed.length - STEPS).toLocaleString('en')} more</li>` : nothing}
+              ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, pair?.after)}</li>`)}${changed.length > STEPS ? html`<li>and ${number(changed.length - STEPS)} more</li>` : nothing}
             </ul>`
           : nothing
       }

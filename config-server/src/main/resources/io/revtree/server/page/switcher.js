@@ -2,7 +2,7 @@
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, get} from './api.js';
 import {divergences, standing} from './divergence.js';
-import {element, elements, submitted} from './dom.js';
+import {element, elements, newDialog, problemLine, submitted} from './dom.js';
 import * as places from './places.js';
 import {createRef} from './refs.js';
 import {branchRights} from './rights.js';
@@ -55,10 +55,7 @@ export function openSwitcher(page) {
   let fault = '';
   let searching = Promise.resolve();
 
-  const dialog = document.createElement('dialog');
-  dialog.className = 'switcher';
-  dialog.setAttribute('aria-label', 'Switch the branch');
-  document.body.append(dialog);
+  const dialog = newDialog({class: 'switcher', 'aria-label': 'Switch the branch'});
   const draw = () => render(view(), dialog);
   const typed = () => /** @type {HTMLInputElement} */ (element('input', dialog)).value.trim();
 
@@ -133,7 +130,7 @@ export function openSwitcher(page) {
         spellcheck="false"
         @input=${search}
       />
-      ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+      ${problemLine(fault)}
       <ul class="bare">
         ${names.map(row)} ${isNew && mayCreate ? creation(begins) : nothing}
       </ul>
@@ -149,7 +146,6 @@ export function openSwitcher(page) {
   dialog.addEventListener('click', ({target}) => {
     if (target === dialog || (target instanceof Element && target.closest('a'))) dialog.close();
   });
-  dialog.addEventListener('close', () => dialog.remove(), {once: true});
   draw();
   dialog.style.setProperty('--left', `${element('.top .branch')?.getBoundingClientRect().left ?? 0}px`);
   dialog.showModal();

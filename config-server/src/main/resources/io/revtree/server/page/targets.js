@@ -6,7 +6,7 @@ import {mark, readMarks, secondsUntil, span, tally} from './marks.js';
 import * as places from './places.js';
 import {covers, rightsAt} from './rights.js';
 import {follow, poll, routeOf, showFeed, status} from './status.js';
-import {number, withoutColours} from './texts.js';
+import {number, some, withoutColours} from './texts.js';
 import {toast} from './toast.js';
 import {time} from './values.js';
 
@@ -72,7 +72,7 @@ export function facts(name, target) {
   return html`<span class="facts"
     >${removed ? 'removed from the tree · ' : nothing}${
       due_since ? html`${state === 'DRIFTED' ? 'drifted' : 'due'} for ${span(due_since)} · ` : nothing
-    }${attempts ? `${number(attempts)} ${attempts === 1 ? 'attempt' : 'attempts'} · ` : nothing}${last_attempt ? html`last tried ${span(last_attempt)} ago · ` : nothing}${outlook(name, target)}</span
+    }${attempts ? `${some(attempts, 'attempt')} · ` : nothing}${last_attempt ? html`last tried ${span(last_attempt)} ago · ` : nothing}${outlook(name, target)}</span
   >`;
 }
 

@@ -1,7 +1,9 @@
 // A search for a text in all keys and values. Each request searches a part of the tree, and the page shows the matches as they come.
 import {html, nothing, render} from './lit/lit-html.js';
 import {asProblem, get} from './api.js';
+import {problemLine} from './dom.js';
 import * as places from './places.js';
+import {some} from './texts.js';
 
 /** A search pauses when it has found or searched this much more. */
 const MATCHES = 100;
@@ -9,9 +11,6 @@ const NODES = 200_000;
 
 /** How many characters of a long value are shown before the match. */
 const BEFORE = 24;
-
-/** @type {(count: number, noun: string) => string} */
-const counted = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
 /**
  * Shows a value with the first occurrence of a text marked.
@@ -91,12 +90,12 @@ function newSearch(query, shownAt) {
   }
 
   function progress() {
-    const nodes = counted(searched, 'node');
+    const nodes = some(searched, 'node');
     const upTo = after ? html`, up to <bdi>${after}</bdi>` : nothing;
     return {
       running: searched ? html`Searched ${nodes} so far${upTo} …` : 'Searching …',
       stopped: html`Stopped after ${nodes}${upTo}.`,
-      paused: html`Paused after ${nodes}${upTo}. One run ends at ${MATCHES} matches or ${counted(NODES, 'node')}.`,
+      paused: html`Paused after ${nodes}${upTo}. One run ends at ${MATCHES} matches or ${some(NODES, 'node')}.`,
       complete: `Searched the keys and values of ${searched === 1 ? '' : 'all '}${nodes}.`,
     }[state];
   }
@@ -104,7 +103,7 @@ function newSearch(query, shownAt) {
   function title() {
     const sought = html`“<bdi>${text}</bdi>”`;
     if (matches.length)
-      return html`Found ${sought} in ${state === 'complete' ? '' : 'at least '}${counted(matches.length, 'node')}`;
+      return html`Found ${sought} in ${state === 'complete' ? '' : 'at least '}${some(matches.length, 'node')}`;
     return state === 'running'
       ? html`Searching for ${sought}`
       : html`Nothing found for ${sought}${state === 'complete' ? '' : ' so far'}`;
@@ -119,7 +118,7 @@ function newSearch(query, shownAt) {
           >${(field || 'key').split(/(?=\.)/).map((step) => html`<wbr />${marked(value, text) === value ? marked(step, text) : step}`)}</span
         >
         <span class="value">${marked(value, text)}</span>
-        ${count > 1 ? html`<small>and ${counted(count - 1, 'more field')}</small>` : nothing}
+        ${count > 1 ? html`<small>and ${some(count - 1, 'more field')}</small>` : nothing}
       </span>
     </li>`;
   const view = () =>
@@ -134,7 +133,7 @@ function newSearch(query, shownAt) {
               </button>`
         }
       </div>
-      ${fault ? html`<p class="problem" role="alert">${fault}</p>` : nothing}
+      ${problemLine(fault)}
       ${
         matches.length
           ? html`<ul class="panel bare matches">

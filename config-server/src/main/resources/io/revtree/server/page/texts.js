@@ -60,4 +60,4 @@ export const withoutColours = (output) => output.replace(TERMINAL_CODES, '');
 export const number = (count) => count.toLocaleString('en');
 
 /** @type {(count: number, noun: string) => string} */
-export const some = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+export const some = (count, noun) => `${number(count)} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,9 +1,9 @@
 // The editor of one value, in the place of that value: a control for a leaf, YAML for a subtree. One is open at a time.
 import {html, nothing, render} from './lit/lit-html.js';
 import {loadAce} from './ace.js';
-import {asProblem, get, ifFound, Problem} from './api.js';
-import {controls, input, showAt, showProblem, showViolations, submit, submitByKeys, valueIn} from './controls.js';
-import {element, submitted} from './dom.js';
+import {get, ifFound, Problem} from './api.js';
+import {controls, input, showAt, showProblem, submit, submitByKeys, submitting, valueIn} from './controls.js';
+import {element, refocus} from './dom.js';
 import * as edits from './edits.js';
 import {TypedJson} from './json.js';
 import * as places from './places.js';
@@ -132,7 +132,7 @@ function open(host, edited, control, opener) {
 
   const cancel = () => {
     host.remove();
-    (opener?.isConnected ? opener : element('main h1'))?.focus({preventScroll: true});
+    refocus(opener?.isConnected ? opener : null);
     return page.again(); // live changes were not shown meanwhile
   };
   const save = async () => {
@@ -147,18 +147,10 @@ function open(host, edited, control, opener) {
     if (made.path !== path) await page.go(places.href(made.path));
     else if (opener?.isConnected) opener.focus({preventScroll: true});
   };
-  /** @param {Event} event */
-  const send = async (event) => {
-    const shown = submitted(event);
-    showProblem(shown, null);
-    showViolations([]);
-    try {
-      await (hasInput() ? save() : cancel());
-    } catch (caught) {
-      const {status, message, inText} = asProblem(caught);
-      showProblem(shown, new Problem(status, inText?.problem ?? message, field.name));
-    }
-  };
+  const send = submitting(
+    () => (hasInput() ? save() : cancel()),
+    ({status, message, inText}) => new Problem(status, inText?.problem ?? message, field.name),
+  );
   /** @param {Event & {currentTarget: HTMLFormElement}} event */
   const typed = ({currentTarget}) => {
     showProblem(currentTarget, null);

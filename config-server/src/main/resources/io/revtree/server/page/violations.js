@@ -3,6 +3,7 @@ import {html, nothing} from './lit/lit-html.js';
 import {changedFields, changes} from './changes.js';
 import * as places from './places.js';
 import {withoutSealed} from './sealed.js';
+import {number} from './texts.js';
 
 /**
  * Returns the field of its node that a violation is in; empty for the node as a whole. It can also be the name of a oneof.
@@ -26,7 +27,7 @@ export function grouped(violations, keyOf) {
 }
 
 /** @param {number} count */
-export const counted = (count) => (count === 1 ? 'a violation' : `${count.toLocaleString('en')} violations`);
+export const counted = (count) => (count === 1 ? 'a violation' : `${number(count)} violations`);
 
 /**
  * Returns the sentence that says why a change cannot be committed.
@@ -69,7 +70,7 @@ export const linkAside = ({path}) =>
  */
 export const untold = ({violations, violation_count: count}) =>
   count > violations.length
-    ? html`<p class="note">${(count - violations.length).toLocaleString('en')} more violations are not shown.</p>`
+    ? html`<p class="note">${number(count - violations.length)} more violations are not shown.</p>`
     : nothing;
 
 /**

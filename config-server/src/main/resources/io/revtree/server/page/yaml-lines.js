@@ -5,7 +5,7 @@ import {isNested, lineCount, nameOf, namingStep, scalar, stepsIn, summaryOf, typ
 import {below} from './pointers.js';
 import {isSealed} from './sealed.js';
 import {badge} from './secrets.js';
-import {isBlock, linesOf} from './texts.js';
+import {isBlock, linesOf, number} from './texts.js';
 import {mayLeave} from './unsaved.js';
 
 /** @import {Folds} from './folds.js' */
@@ -168,7 +168,7 @@ function blockLines(folds, {value, steps, id, depth, startsFolded}, extras) {
   const {length} = linesOf(value);
   const isOpen = folds.isOpen(id, !startsFolded, length);
   const head = html`${key(steps.at(-1), value)}<span class="index">${value.endsWith('\n') ? '|' : '|-'}</span>`;
-  const count = html`<span class="about">${length === 1 ? 'one line' : `${length.toLocaleString('en')} lines`}</span>`;
+  const count = html`<span class="about">${length === 1 ? 'one line' : `${number(length)} lines`}</span>`;
   return line(
     depth,
     fold(folds, id, html`${head}${isOpen ? nothing : count}`),
