@@ -32,7 +32,7 @@ class PageDeadlinesIT {
             network.root.with(ben.message("<i>Retire</i>")).remove("/devices/olt-02");
             browser.find(".deadline", "<i>Retire</i>");
             browser.find("button[aria-label^='Take back: Set vlan']").click();
-            browser.find(".deadline.taken-back", "rolled back by anna");
+            browser.find(".deadline.rolled-back", "rolled back by anna");
             assertThat(network.root
                             .refresh()
                             .get("/devices/olt-01", Device.class)

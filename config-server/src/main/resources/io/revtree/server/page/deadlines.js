@@ -16,10 +16,10 @@ const RESTING_MILLIS = 15_000;
 /** The time after which a request counts as unanswered. */
 const PATIENCE_MILLIS = 10_000;
 
-/** The time for which a confirmation is shown, once no commit waits. A commit that was taken back is shown until it is dismissed. */
+/** The time for which a confirmation is shown, once no commit waits. A rollback is shown until it is dismissed. */
 const CONFIRMED_MILLIS = 8000;
 
-/** The number of confirmed commits that are shown, and of those that were taken back. */
+/** The number of confirmed commits that are shown, and of rollbacks. */
 const ENDED_MAX = 5;
 
 const TICK_MILLIS = 250;
@@ -201,7 +201,7 @@ function verdict(row) {
     case 'CONFIRMED':
       return ['confirmed', outcome(status)];
     case 'TAKEN_BACK':
-      return ['taken-back', outcome(status)];
+      return ['rolled-back', outcome(status)];
     case 'CONFIRMING':
       return ['', 'Confirmed; the merge commit is still to be made'];
     case 'TAKING_BACK':

@@ -1,4 +1,4 @@
-// Input of forms that is not committed. The user is asked before leaving it, and the way back restores it.
+// Input of forms that is not committed. The user is asked before leaving it, and the browser's Back restores it.
 import {controls, unhide} from './controls.js';
 import {hasInput, isChanged} from './unsaved.js';
 import {reopening} from './value-editor.js';

@@ -13,7 +13,7 @@ const CHILDREN_LENGTH_MAX = 5000;
 
 /**
  * Shows a text with the shape and the colour of a state.
- * @param {TargetState | 'STOPPED' | 'PAUSED' | 'TAKEN-BACK'} state
+ * @param {TargetState | 'STOPPED' | 'PAUSED' | 'ROLLED-BACK'} state
  * @param {unknown} text
  * @param {string} [title]
  */
@@ -149,7 +149,7 @@ export const arrivalsOf = (all, {id}) =>
  */
 export function progress({complete, waiting, failing, taken_back_by}) {
   if (taken_back_by)
-    return mark('TAKEN-BACK', 'taken back', `Commit ${taken_back_by.slice(0, 12)} has undone this one`);
+    return mark('ROLLED-BACK', 'taken back', `Commit ${taken_back_by.slice(0, 12)} has undone this one`);
   return complete
     ? mark('APPLIED', 'arrived', 'Every target has this commit or a later one, or needs no call for it')
     : html`${waiting > failing ? mark('DUE', `${number(waiting - failing)} waiting`) : nothing}

@@ -356,7 +356,7 @@ async function search(from, text) {
   await page.go(places.link('/find', {text, at}));
 }
 
-// The way back: each entry of the browser's history has its own position, and the place that one comes from is marked.
+// Back and Forward: each entry of the browser's history has its own position, and the place that one comes from is marked.
 
 history.scrollRestoration = 'manual';
 /** @type {number} */

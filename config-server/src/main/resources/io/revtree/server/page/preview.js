@@ -24,9 +24,9 @@ const NEWLY_PROTECTED = 'Nothing was committed, because this path has become pro
 const MESSAGE_MAX = 200;
 
 /** @param {Commit} undone */
-const takenBack = (undone) =>
+const undoneNote = (undone) =>
   html`<p class="undone">
-    This takes back the change by <b><bdi>${undone.author}</bdi></b
+    This undoes the change by <b><bdi>${undone.author}</bdi></b
     >, ${time(undone.time)} ${undone.message ? html`(<bdi>${firstLine(undone)}</bdi>)` : nothing}
   </p>`;
 
@@ -186,7 +186,7 @@ export async function preview(page, change) {
         <h1 id="preview-title">${change.title}</h1>
         <div class="plan">
           ${result && change.isRemoval ? removalExtent(result) : nothing}
-          ${result?.undone ? takenBack(result.undone) : nothing}
+          ${result?.undone ? undoneNote(result.undone) : nothing}
           ${
             change.sides && conflicts.length
               ? html`${choices(shown, change.sides, chosen, choose)}

@@ -24,7 +24,7 @@ const MARKS = {
   blocked: ['blocked', 'stopped'],
   landed: ['landed', 'applied'],
   unconfirmed: ['landed, not confirmed', 'paused'],
-  taken_back: ['taken back', 'taken-back'],
+  taken_back: ['taken back', 'rolled-back'],
   rejected: ['rejected', 'failed'],
 };
 

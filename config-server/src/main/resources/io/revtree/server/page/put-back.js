@@ -101,7 +101,7 @@ export async function putBackFrom(page, seen, earlier, steps) {
 }
 
 /**
- * Returns the newest values with one difference of a commit taken back, and the position that it has in them.
+ * Returns the newest values with one difference of a commit reverted, and the position that it has in them.
  * @param {Pair} since the values in that commit, and the newest ones
  * @param {Pair} part
  */
@@ -159,7 +159,7 @@ function reverted(since, {steps, before, after, home}) {
  * @param {Change} change
  * @param {Pair} part
  */
-async function takeBack(page, commit, change, part) {
+async function revertPart(page, commit, change, part) {
   const {path} = change;
   const head = await newest();
   const later = await changeOf(path, commit.id, head);
@@ -204,6 +204,6 @@ export async function putBackOf(page, commit) {
   if (!writable.size) return undefined;
   return (change, part) =>
     writable.has(change.path)
-      ? putBackButton(page, part.steps, () => takeBack(page, commit, change, part), verbOf(part))
+      ? putBackButton(page, part.steps, () => revertPart(page, commit, change, part), verbOf(part))
       : nothing;
 }

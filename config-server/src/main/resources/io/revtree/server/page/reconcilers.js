@@ -75,7 +75,7 @@ export const warnings = (page) =>
 const meter = (done, all) => html`<progress aria-hidden="true" max=${all || 1} value=${all ? done : 1}></progress>`;
 
 /**
- * Shows how many targets have a commit, or the commit that took it back.
+ * Shows how many targets have a commit, or a link to its rollback.
  * @param {Arrival} arrival
  */
 function reach(arrival) {

@@ -64,7 +64,7 @@ class SecretValue extends HTMLElement {
   }
 
   connectedCallback() {
-    addEventListener('pagehide', this.#hide); // the browser keeps the page for the way back
+    addEventListener('pagehide', this.#hide); // the browser keeps the page for its button Back
   }
 
   disconnectedCallback() {

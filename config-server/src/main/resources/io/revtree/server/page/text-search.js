@@ -27,7 +27,7 @@ function marked(value, text) {
 /** @typedef {{text: string, path: string, at: string}} TextQuery at is a commit's id, so that all requests search one state */
 
 /**
- * The newest search. The way back from one of its matches finds it as it was left.
+ * The newest search. A return from one of its matches finds it as it was left.
  * @type {{key: string, search: ReturnType<typeof newSearch>} | null}
  */
 let last = null;
