@@ -67,7 +67,7 @@ class PageTextsIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/log");
             assertThat(browser.run("""
-                    const {runsOf} = await import('/page/runs.js');
+                    const {runsOf} = await import('/page/data/runs.js');
                     let seed = 1;
                     const random = (bound) => (seed = (seed * 48271) % 2147483647) % bound;
                     const text = () => Array.from({length: random(9)}, () => 'abc'[random(3)]).join('');

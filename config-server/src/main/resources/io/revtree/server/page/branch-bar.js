@@ -1,11 +1,11 @@
 // The bar that marks every page of a branch other than the server's own, and leads to its merge.
 import {html, nothing} from './lit/lit-html.js';
-import {get, ifFound} from './api.js';
-import {divergences, standing} from './divergence.js';
-import * as places from './places.js';
-import {openProposals, proposalButton} from './proposals.js';
-import {merge} from './refs.js';
-import {branchRights} from './rights.js';
+import {get, ifFound} from './client/api.js';
+import * as places from './client/places.js';
+import {branchRights} from './client/rights.js';
+import {openProposals, proposalButton} from './workflows/proposals.js';
+import {divergences, standing} from './views/divergence.js';
+import {merge} from './views/refs.js';
 import {hereOn} from './switcher.js';
 
 /** @typedef {Divergence & {mayUpdate: boolean, mayMerge: boolean, proposals: Proposal[]}} BranchStanding */

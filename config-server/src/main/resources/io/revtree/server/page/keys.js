@@ -1,7 +1,7 @@
 // Keys: arrows go through the tree once the focus is in the page's content.
 import {html, render} from './lit/lit-html.js';
-import {element, elements, newDialog} from './dom.js';
-import * as places from './places.js';
+import * as places from './client/places.js';
+import {element, elements, newDialog} from './widgets/dom.js';
 
 const KEYS = [
   ['/', 'Search'],

@@ -1,8 +1,8 @@
 // The login form: a button for each issuer, and a field for a token. A later login is a dialog over the page.
 import {html, nothing, render} from './lit/lit-html.js';
-import {ROOT, asProblem, callerIfAny, login, withQuery} from './api.js';
-import {entered, holdOpen, problemLine, report, submitted} from './dom.js';
-import * as places from './places.js';
+import {ROOT, asProblem, callerIfAny, login, withQuery} from './client/api.js';
+import * as places from './client/places.js';
+import {entered, holdOpen, problemLine, report, submitted} from './widgets/dom.js';
 
 /** The texts for the words with which the server returns a browser from a login that has failed. */
 const FAILURES = new Map([

@@ -1,33 +1,33 @@
 // The page: shows the place that the URL names, and keeps it up to date.
 import {html, nothing, render} from './lit/lit-html.js';
-import {asProblem, BRANCH, getCaller, logout, onSessionEnd} from './api.js';
-import * as drafts from './drafts.js';
-import * as places from './places.js';
+import {asProblem, BRANCH, getCaller, logout, onSessionEnd} from './client/api.js';
+import {live} from './client/live.js';
+import * as places from './client/places.js';
+import {forgetRights} from './client/rights.js';
+import {forgetStates} from './client/states.js';
+import {element, elements, entered, refocus, submitted} from './widgets/dom.js';
+import {toasts} from './widgets/toast.js';
+import {mayLeave} from './widgets/unsaved.js';
+import {deadlines, followDeadlines} from './workflows/deadlines.js';
+import {countProposals, proposalsLink, proposalsView} from './workflows/proposals.js';
+import {reconcilersLink, reconcilersView, warnings} from './workflows/reconcilers.js';
+import {reviewView} from './workflows/review.js';
+import {pollSoon, startPolling} from './workflows/status.js';
+import {controls} from './editing/controls.js';
+import * as drafts from './editing/drafts.js';
+import {preview} from './editing/preview.js';
+import {checkView} from './views/check.js';
+import {compareView} from './views/compare.js';
+import {failure, unknownView, withoutRights} from './views/failures.js';
+import {findView} from './views/find.js';
+import {commitView, logView} from './views/history.js';
+import {refsView} from './views/refs.js';
+import {parseSearch, patternOf, refuseSecretSearch} from './views/search-text.js';
+import {treeView} from './views/tree.js';
 import {branchBar, divergenceOf, missingBranch} from './branch-bar.js';
-import {checkView} from './check.js';
-import {compareView} from './compare.js';
-import {controls} from './controls.js';
-import {deadlines, followDeadlines} from './deadlines.js';
-import {element, elements, entered, refocus, submitted} from './dom.js';
-import {failure, unknownView, withoutRights} from './failures.js';
-import {findView} from './find.js';
-import {commitView, logView} from './history.js';
 import {listenToKeys, showKeys} from './keys.js';
-import {live} from './live.js';
 import {announceSession, logInAgain, loginPage} from './login.js';
-import {preview} from './preview.js';
-import {countProposals, proposalsLink, proposalsView} from './proposals.js';
-import {reconcilersLink, reconcilersView, warnings} from './reconcilers.js';
-import {refsView} from './refs.js';
-import {reviewView} from './review.js';
-import {forgetRights} from './rights.js';
-import {parseSearch, patternOf, refuseSecretSearch} from './search-text.js';
-import {forgetStates} from './states.js';
-import {pollSoon, startPolling} from './status.js';
 import {openSwitcher} from './switcher.js';
-import {toasts} from './toast.js';
-import {treeView} from './tree.js';
-import {mayLeave} from './unsaved.js';
 
 /** @type {Map<string, ViewLoader>} */
 const VIEWS = new Map(

@@ -1,11 +1,11 @@
 // The dialog that finds a branch by the beginning of its name, and goes there or creates it.
 import {html, nothing, render} from './lit/lit-html.js';
-import {asProblem, get} from './api.js';
-import {divergences, standing} from './divergence.js';
-import {element, elements, newDialog, problemLine, submitted} from './dom.js';
-import * as places from './places.js';
-import {createRef} from './refs.js';
-import {branchRights} from './rights.js';
+import {asProblem, get} from './client/api.js';
+import * as places from './client/places.js';
+import {branchRights} from './client/rights.js';
+import {element, elements, newDialog, problemLine, submitted} from './widgets/dom.js';
+import {divergences, standing} from './views/divergence.js';
+import {createRef} from './views/refs.js';
 
 const ROWS = 10;
 

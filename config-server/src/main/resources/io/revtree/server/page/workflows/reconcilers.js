@@ -1,0 +1,244 @@
+// The reconcilers as a whole: their view, their link at the top, and the warning when one does not work.
+import {html, nothing} from '../lit/lit-html.js';
+import {number, withoutColours} from '../data/texts.js';
+import {get, ifFound} from '../client/api.js';
+import * as places from '../client/places.js';
+import {covers, rightsAtEach} from '../client/rights.js';
+import '../widgets/keyed-list.js';
+import {arrivalsOf, followArrivals, mark, progress, span, tally} from './marks.js';
+import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
+import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
+
+/** How many targets of one reconciler the view shows at a time. */
+const TARGETS = 50;
+
+/** @typedef {Items<TargetStatus & {mayRetry: boolean}>} Pending the targets that are not applied */
+
+/**
+ * Shows the link to the view with the most urgent news of the page's branch; nothing in a tree without reconcilers.
+ * @param {Page} page
+ * @param {URL} url
+ */
+export const reconcilersLink = (page, url) =>
+  showStatus(() =>
+    status.reconcilers.length
+      ? html`<a
+          href=${places.link('/reconcilers')}
+          aria-current=${places.route(url) === '/reconcilers' ? 'page' : nothing}
+          >Reconcilers ${urgent(reconcilersOf(page.branch))}</a
+        >`
+      : nothing,
+  );
+
+/** @param {Reconciler[]} reconcilers */
+function urgent(reconcilers) {
+  /** @type {[TargetState, 'failing' | 'drifted' | 'due'][]} */
+  const kinds = [
+    ['FAILED', 'failing'],
+    ['DRIFTED', 'drifted'],
+    ['DUE', 'due'],
+  ];
+  for (const [state, kind] of kinds) {
+    const count = reconcilers.reduce((sum, one) => sum + one[kind], 0);
+    if (count)
+      return mark(state, html`${number(count)}<span class="unseen"> ${kind}</span>`, `${number(count)} ${kind}`);
+  }
+  return nothing;
+}
+
+/**
+ * Shows a bar for each reconciler of the page's branch that sends nothing, and one if the status cannot be read.
+ * @param {Page} page
+ */
+export const warnings = (page) =>
+  showStatus(() => {
+    if (!status.reconcilers.length) return nothing;
+    if (status.problem) {
+      return html`<p class="warning" role="status">The status of reconcilers may be out of date: ${status.problem}</p>`;
+    }
+    return reconcilersOf(page.branch).map(({name, instance, paused, problem}) => {
+      if (instance && !paused && !problem) return nothing;
+      const link = reconcilerLink(name);
+      return html`<p class="warning ${instance && !problem ? '' : 'grave'}" role="status">
+        <b
+          >${!instance ? html`No instance of ${link} is running.` : problem ? html`${link} cannot work.` : html`${link} is paused.`}</b
+        >
+        Changes do not reach its targets.
+      </p>`;
+    });
+  });
+
+/**
+ * Shows the share of targets that are done. The numbers stand beside it as text.
+ * @type {(done: number, all: number) => unknown}
+ */
+const meter = (done, all) => html`<progress aria-hidden="true" max=${all || 1} value=${all ? done : 1}></progress>`;
+
+/**
+ * Shows how many targets have a commit, or a link to its rollback.
+ * @param {Arrival} arrival
+ */
+function reach(arrival) {
+  const {targets, waiting, taken_back_by} = arrival;
+  return taken_back_by
+    ? html`${progress(arrival)} <a href=${places.link(`/commit/${taken_back_by}`)}>See the rollback commit</a>`
+    : html`${meter(targets - waiting, targets)}
+        <span class="facts">${number(targets - waiting)} of ${number(targets)} targets have it</span>
+        ${progress(arrival)}`;
+}
+
+/**
+ * Shows how far a commit has arrived, for each reconciler whose branch has it.
+ * @param {Commit} commit
+ */
+export const commitStatus = async (commit) =>
+  showFeed(await followArrivals(null, [commit]), (all) =>
+    arrivalsOf(all, commit).map(
+      (one) =>
+        html`<section class="delivery" aria-label="Status in ${one.reconciler}">
+          <p class="summary">${reconcilerLink(one.reconciler)} ${reach(one)}</p>
+        </section>`,
+    ),
+  );
+
+/** @type {(templates: [string, unknown][], style: string) => unknown} */
+const keyed = (templates, style) =>
+  html`<keyed-list role="list" class=${style} .items=${new Map(templates)}></keyed-list>`;
+
+/**
+ * @param {Page} page
+ * @param {Reconciler} reconciler
+ * @param {Pending | null | undefined} pending
+ * @param {string} after the path behind which the targets begin
+ */
+function targetList(page, {name, branch}, pending, after) {
+  const items = pending?.items ?? [];
+  const onBranch = {branch: branch === page.caller.branch ? '' : branch};
+  /** @param {Pending['items'][number]} target */
+  const line = (target) =>
+    html`<p class="summary">
+        ${mark(target.state)}
+        <a class="item" href=${places.href(target.path, '', onBranch)}><bdi>${target.path}</bdi></a>
+        ${facts(name, target)} ${target.mayRetry ? retryButton(page, name, target) : nothing}
+      </p>
+      ${lastError(target)}`;
+  const next = places.link('/reconcilers', {name, after: items.at(-1)?.path});
+  return html`${
+    items.length
+      ? keyed(
+          items.map((target) => [target.path, line(target)]),
+          'pending-targets',
+        )
+      : nothing
+  }
+  ${
+    pending?.next || after
+      ? html`<p class="pager">
+          ${pending?.next ? html`<a class="button" href=${next}>Next ${TARGETS}</a>` : nothing}
+          ${after ? html`<a href=${places.link('/reconcilers', {name})}>Show from the first</a>` : nothing}
+        </p>`
+      : nothing
+  }`;
+}
+
+/**
+ * @param {Page} page
+ * @param {Reconciler} reconciler
+ * @param {Pending | null | undefined} pending
+ * @param {string} after
+ */
+function card(page, reconciler, pending, after) {
+  const {name, pattern, branch, instance, last_seen, paused, problem, failing, drifted, oldest_due} = reconciler;
+  return html`<section class="panel reconciler" aria-label=${name}>
+    <div class="head">
+      <h2 tabindex="-1">${name}</h2>
+      ${!instance ? mark('STOPPED', 'not running') : nothing} ${paused ? mark('PAUSED') : nothing}
+      <span class="facts"
+        ><code>${pattern}</code> on
+        <bdi>${branch}</bdi>${instance ? html` · runs in <bdi>${instance}</bdi>` : nothing}</span
+      >
+      <div class="actions">
+        ${
+          failing + drifted && pending?.items.some(({mayRetry}) => mayRetry)
+            ? html`<button @click=${operate(page, name, 'retry', {all: 'true'})}>
+                Retry all ${drifted ? (failing ? 'failing and drifted' : 'drifted') : 'failing'}
+              </button>`
+            : nothing
+        }
+        ${
+          page.caller.role === 'admin'
+            ? html`<button class=${paused ? 'main' : ''} @click=${operate(page, name, paused ? 'resume' : 'pause')}>
+                ${paused ? 'Resume' : 'Pause'}
+              </button>`
+            : nothing
+        }
+      </div>
+    </div>
+    ${
+      instance
+        ? nothing
+        : html`<p class="warning grave">
+            No instance is running${last_seen ? html`; the last one was seen ${span(last_seen)} ago` : nothing}. Start
+            one, or delete the records with <code>revtree reconcile --forget ${name}</code>.
+          </p>`
+    }
+    ${problem ? html`<p class="warning grave">${problem}</p>` : nothing}
+    ${paused ? html`<p class="warning">${withoutColours(paused)}</p>` : nothing}
+    <p class="summary counts">
+      ${meter(reconciler.applied, reconciler.targets)}
+      <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>
+      ${problem ? nothing : tally(reconciler)}
+      ${oldest_due ? html`<span class="facts">the oldest is due for ${span(oldest_due)}</span>` : nothing}
+    </p>
+    ${targetList(page, reconciler, pending, after)}
+  </section>`;
+}
+
+/** @type {ViewLoader} */
+export async function reconcilersView(page, url) {
+  const [only, after] = ['name', 'after'].map((name) => url.searchParams.get(name) ?? '');
+  const chosen = () => status.reconcilers.filter(({name}) => !only || name === only);
+  /** @type {(reconciler: Reconciler) => Promise<[string, Pending | null]>} */
+  const pending = async ({name, branch, arrived}) => {
+    /** @type {Items<TargetStatus> | null} */
+    const found = arrived
+      ? null
+      : await ifFound(get(`${routeOf(name)}/targets`, {pending: 'true', after, limit: TARGETS}));
+    if (!found) return [name, null];
+    const rightsOf = await rightsAtEach(
+      page,
+      found.items.map(({path}) => path),
+      branch,
+    );
+    return [name, {...found, items: found.items.map((one) => ({...one, mayRetry: covers(rightsOf(one.path).write)}))}];
+  };
+  await poll();
+  const feed = await follow(
+    null,
+    `pending ${only} ${after}`,
+    async () => new Map(await Promise.all(chosen().map(pending))),
+  );
+  const none = () =>
+    html`<div class="panel blank">
+      ${
+        status.problem
+          ? html`<p role="alert">${status.problem}</p>`
+          : html`<p><b>${only ? `There is no reconciler “${only}”.` : 'This tree has no reconcilers.'}</b></p>
+              <p>A reconciler brings nodes to their devices; <code>revtree reconcile</code> starts one.</p>`
+      }
+    </div>`;
+  /** @param {Map<string, Pending | null>} targets */
+  const cards = (targets) =>
+    keyed(
+      chosen().map((one) => [one.name, card(page, one, targets.get(one.name), after)]),
+      'reconcilers',
+    );
+  return {
+    title: 'Reconcilers',
+    content: html`<div class="head">
+        <h1 tabindex="-1">Reconcilers</h1>
+        ${chosen().length < status.reconcilers.length ? html`<a href=${places.link('/reconcilers')}>Show all</a>` : nothing}
+      </div>
+      ${chosen().length ? showFeed(feed, cards) : showStatus(none)}`,
+  };
+}
