@@ -2,6 +2,7 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.regex.Pattern;
@@ -46,6 +47,34 @@ class PageResourceTest {
                         PROXY + "/page/deadlines.css",
                         PROXY + "/page/proposals.css",
                         PROXY + "/page/page.js");
+    }
+
+    @Test
+    void everyScriptIsServedFromItsFolderWithThePolicy() throws IOException {
+        assertThat(ScriptOrderTest.imports().keySet()).contains("client/api.js").allSatisfy(script -> {
+            HttpResponse<String> file = get("/page/" + script, "*/*");
+
+            assertThat(file.statusCode()).isEqualTo(200);
+            assertThat(file.headers().firstValue("Content-Type")).hasValue("text/javascript; charset=utf-8");
+            assertThat(file.headers().firstValue("Content-Security-Policy").orElseThrow())
+                    .startsWith("default-src 'none'; script-src 'self';");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "client",
+                "client/",
+                "client//api.js",
+                "client%2Fapi.js",
+                "client/../page.js",
+                "client/%2e%2e/page.js",
+                "../page/page.js",
+                "PageResource.class"
+            })
+    void onlyThePlainNameOfAFileOfThePageIsServed(String name) {
+        assertThat(get("/page/" + name, "*/*").statusCode()).isIn(400, 404);
     }
 
     @Test
