@@ -24,9 +24,9 @@ record RootParts(
         Ledger.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
         Ledgers ledgers = new Ledgers(repository, branches, views);
         StoredFolders folders = new StoredFolders(repository);
-        Deadlines deadlines = new Deadlines(repository, branches, ledgers, (branch, commit, wayBack) -> {
-            ProposalRecords.takenBack(repository, commit);
-            folders.takenBack(branch, commit, wayBack);
+        Deadlines deadlines = new Deadlines(repository, branches, ledgers, (branch, commit, rollback) -> {
+            ProposalRecords.rolledBack(repository, commit);
+            folders.rolledBack(branch, commit, rollback);
             ledgers.follow(branch);
         });
         return new RootParts(repository, index, branches, ledgers, folders, deadlines);

@@ -38,8 +38,8 @@ public final class ProposalRecords {
     /** The most approvals that a proposal holds. */
     public static final int APPROVALS_MAX = 32;
 
-    /** The reason of a landed entry whose commit was taken back. Release 0.3 prints it too. */
-    private static final String TAKEN_BACK = "taken back";
+    /** The reason of a landed entry whose commit was rolled back. Release 0.3 prints it too. */
+    private static final String ROLLED_BACK = "taken back";
 
     private static final int OPEN_MAX = 1_000;
     private static final int OPEN_EACH_MAX = 100;
@@ -226,17 +226,17 @@ public final class ProposalRecords {
     }
 
     /**
-     * Records that a commit was taken back, if it has landed a proposal: that is remembered for longer than its deadline. Damaged
+     * Records that a commit was rolled back, if it has landed a proposal: that is remembered for longer than its deadline. Damaged
      * records do not stop a rollback.
      */
-    public static void takenBack(Repository repository, CommitObject commit) {
+    public static void rolledBack(Repository repository, CommitObject commit) {
         Entries entries = new Entries(repository);
         try {
             for (Entry stored : entries.all()) {
                 Entry entry = new Landings(repository, entries).settle(stored);
                 if (entry != null && entry.getCommit().equals(commit.id().toString())) {
                     Entry unused = entries.change(
-                            entry, old -> old.toBuilder().setReason(TAKEN_BACK).build());
+                            entry, old -> old.toBuilder().setReason(ROLLED_BACK).build());
                 }
             }
         } catch (ConfigException e) {
@@ -244,9 +244,9 @@ public final class ProposalRecords {
         }
     }
 
-    /** Returns whether a proposal has landed with a commit that is recorded as taken back. */
-    public static boolean isTakenBack(Entry entry) {
-        return entry.getState() == Entry.State.LANDED && entry.getReason().equals(TAKEN_BACK);
+    /** Returns whether a proposal has landed with a commit that is recorded as rolled back. */
+    public static boolean isRolledBack(Entry entry) {
+        return entry.getState() == Entry.State.LANDED && entry.getReason().equals(ROLLED_BACK);
     }
 
     /** Settles all landings, whose commits a prune could drop. Damaged records do not stop a prune. */

@@ -168,7 +168,7 @@ record ProposalView(
 
     /** Returns the proposal with only the status that its record has. */
     Proposal proposal() {
-        return proposal(ProposalRecords.isTakenBack(entry) ? Proposal.Status.TAKEN_BACK : null);
+        return proposal(ProposalRecords.isRolledBack(entry) ? Proposal.Status.TAKEN_BACK : null);
     }
 
     Proposal proposal(Proposal.@Nullable Status status) {

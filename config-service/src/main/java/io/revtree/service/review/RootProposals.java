@@ -115,7 +115,7 @@ public final class RootProposals implements Proposals {
 
     /** The deadline also knows of a rollback that release 0.3 has made, which the entry lacks. */
     private Proposal.@Nullable Status statusOfEnded(Entry entry) {
-        if (ProposalRecords.isTakenBack(entry)) {
+        if (ProposalRecords.isRolledBack(entry)) {
             return Proposal.Status.TAKEN_BACK;
         }
         DeadlineStatus deadline =
@@ -264,7 +264,7 @@ public final class RootProposals implements Proposals {
         }
         DeadlineStatus status = entry.getWithin() == 0 ? null : deadlineOf(entry.getCommit());
         DeadlineStatus.State state = status == null ? null : status.state();
-        if (ProposalRecords.isTakenBack(entry)
+        if (ProposalRecords.isRolledBack(entry)
                 || state == DeadlineStatus.State.TAKING_BACK
                 || state == DeadlineStatus.State.TAKEN_BACK) {
             throw ProposalView.conflict("proposal " + entry.getId()

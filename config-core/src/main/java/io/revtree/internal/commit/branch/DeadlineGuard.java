@@ -20,11 +20,11 @@ public interface DeadlineGuard {
     /** Returns the undecided commits of a branch that have merged a commit or one of its ancestors. A plain merge of it confirms them. */
     List<CommitObject> waitingMerges(Branch branch, BranchHead head, CommitObject merged);
 
-    /** Returns the commits among the first parents of a head that can still be taken back. */
+    /** Returns the commits among the first parents of a head that can still be rolled back. */
     List<CommitObject> undecided(Branch branch, CommitObject head);
 
     /**
-     * Returns the sequences of a head's commits that are undecided, or that came after such a one and were taken back.
+     * Returns the sequences of a head's commits that are undecided, or that came after such a one and were rolled back.
      *
      * @param head a head that was read before this call
      * @return for each commit the sequence of its rollback, or {@link #UNDECIDED} if the head does not have one

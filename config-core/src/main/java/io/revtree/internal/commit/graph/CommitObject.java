@@ -69,10 +69,10 @@ public record CommitObject(
     private static final long UPGRADE_MARK = 0x7e75706772616465L;
 
     /** First half of the transaction of each commit that takes an unconfirmed one back: "~takebak" in ASCII. */
-    private static final long TAKE_BACK_MARK = 0x7e74616b6562616bL;
+    private static final long ROLLBACK_MARK = 0x7e74616b6562616bL;
 
-    /** Random bits of such a transaction, below the sequence of the commit that is taken back. */
-    private static final int TAKE_BACK_RANDOM_BITS = 24;
+    /** Random bits of such a transaction, below the sequence of the commit that is rolled back. */
+    private static final int ROLLBACK_RANDOM_BITS = 24;
 
     /**
      * Link to a distant first-parent ancestor.
@@ -151,15 +151,15 @@ public record CommitObject(
         return new TransactionId(UPGRADE_MARK, TransactionId.random().low());
     }
 
-    /** Returns the sequence of the first-parent ancestor that this commit takes back for want of confirmation; 0 for none. */
-    public long takesBack() {
-        return transaction.high() == TAKE_BACK_MARK ? transaction.low() >>> TAKE_BACK_RANDOM_BITS : 0;
+    /** Returns the sequence of the first-parent ancestor that this commit rolls back for want of confirmation; 0 for none. */
+    public long rollsBack() {
+        return transaction.high() == ROLLBACK_MARK ? transaction.low() >>> ROLLBACK_RANDOM_BITS : 0;
     }
 
-    /** Returns a new transaction for a commit that takes this one back. */
-    public TransactionId takeBackTransaction() {
-        long random = TransactionId.random().low() >>> (Long.SIZE - TAKE_BACK_RANDOM_BITS);
-        return new TransactionId(TAKE_BACK_MARK, sequence << TAKE_BACK_RANDOM_BITS | random);
+    /** Returns a new transaction for a commit that rolls this one back. */
+    public TransactionId rollbackTransaction() {
+        long random = TransactionId.random().low() >>> (Long.SIZE - ROLLBACK_RANDOM_BITS);
+        return new TransactionId(ROLLBACK_MARK, sequence << ROLLBACK_RANDOM_BITS | random);
     }
 
     /** Returns the commit as the public API shows it. */

@@ -40,8 +40,8 @@ public final class UnconfirmedTags {
             landed.addAll(own.values());
             long oldest = own.isEmpty() ? Long.MAX_VALUE : own.firstKey();
             for (CommitObject at = head; at != null && at.sequence() > oldest; at = history.parent(at)) {
-                if (own.containsKey(at.takesBack())) {
-                    takenBack.add(own.get(at.takesBack()));
+                if (own.containsKey(at.rollsBack())) {
+                    takenBack.add(own.get(at.rollsBack()));
                 }
             }
         }

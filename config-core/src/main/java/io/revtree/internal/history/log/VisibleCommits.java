@@ -71,7 +71,7 @@ public final class VisibleCommits {
                 String message = commit.message();
                 return commit.commit()
                         .withoutRevision(
-                                commit.takesBack() == 0
+                                commit.rollsBack() == 0
                                         ? message
                                         : message.lines().findFirst().orElse(""));
             });

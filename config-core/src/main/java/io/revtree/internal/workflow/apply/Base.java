@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The recorded base of a folder for one head of a branch: the newest application among its ancestors, less the changes of the folder
- * that were taken back since. {@link BaseSearch} decides whether given files stem from it. Immutable.
+ * that were rolled back since. {@link BaseSearch} decides whether given files stem from it. Immutable.
  */
 final class Base {
 
@@ -38,8 +38,8 @@ final class Base {
     private final Records records;
     private final @Nullable Anchored applied;
 
-    /** The commits after the anchor that took back a commit of the folder, oldest first. */
-    private final List<FolderRollback> takeBacks;
+    /** The commits after the anchor that rolled back a commit of the folder, oldest first. */
+    private final List<FolderRollback> rollbacks;
 
     /** Finds a base. The head must have been read before. */
     Base(Repository repository, FolderRecords store, String branch, CommitObject head) {
@@ -52,10 +52,10 @@ final class Base {
         boolean hasDeadlines = !store.transactionsWithDeadlines().isEmpty();
         this.records = store.read();
         this.applied = store.newest(store.anchored(records), branch, head);
-        this.takeBacks = applied != null && hasDeadlines ? takeBacksAfter(applied.anchor()) : List.of();
+        this.rollbacks = applied != null && hasDeadlines ? rollbacksAfter(applied.anchor()) : List.of();
     }
 
-    private List<FolderRollback> takeBacksAfter(CommitObject anchor) {
+    private List<FolderRollback> rollbacksAfter(CommitObject anchor) {
         List<Receipt> waiting = Stream.concat(
                         records.getReceiptsList().stream(),
                         records.getApplicationsList().stream().map(Application::getReceipt))
@@ -70,13 +70,13 @@ final class Base {
                 break;
             }
             for (Receipt receipt : waiting) {
-                CommitObject taken = receipt.getSequence() == commit.takesBack()
+                CommitObject target = receipt.getSequence() == commit.rollsBack()
                         ? repository
                                 .commits()
                                 .find(BlobId.of(receipt.getCommit().toByteArray()))
                         : null;
-                if (taken != null && repository.commits().isFirstParentAncestor(taken, commit)) {
-                    found.add(0, new FolderRollback(repository, taken, commit));
+                if (target != null && repository.commits().isFirstParentAncestor(target, commit)) {
+                    found.add(0, new FolderRollback(repository, target, commit));
                 }
             }
         }
@@ -94,7 +94,7 @@ final class Base {
             return null;
         }
         Application application = applied.application();
-        for (FolderRollback each : takeBacks) {
+        for (FolderRollback each : rollbacks) {
             application = each.of(application);
         }
         return application;
@@ -105,15 +105,15 @@ final class Base {
     CommitObject anchor() {
         return applied == null
                 ? null
-                : takeBacks.isEmpty()
+                : rollbacks.isEmpty()
                         ? applied.anchor()
-                        : takeBacks.get(takeBacks.size() - 1).by();
+                        : rollbacks.get(rollbacks.size() - 1).by();
     }
 
     /** Returns the record of the base, if it is the whole base; otherwise null. */
     @Nullable
     Application recorded() {
-        return applied == null || !takeBacks.isEmpty() ? null : applied.application();
+        return applied == null || !rollbacks.isEmpty() ? null : applied.application();
     }
 
     @Nullable
@@ -149,7 +149,7 @@ final class Base {
     /** Returns whether another base has the same content for the same reasons. */
     boolean isSameAs(Base other) {
         return id(applied).equals(id(other.applied))
-                && takeBacks.equals(other.takeBacks)
+                && rollbacks.equals(other.rollbacks)
                 && head.schema().equals(other.head.schema());
     }
 
@@ -157,18 +157,18 @@ final class Base {
         return application == null ? "" : application.application().getId();
     }
 
-    /** Returns the commit after a sequence by which the folder has made a change, unless it was taken back; null for none. */
+    /** Returns the commit after a sequence by which the folder has made a change, unless it was rolled back; null for none. */
     @Nullable
     CommitId commitOf(ChangeId change, long after) {
         Stream<Receipt> open = store.anchored(records).stream()
                 .filter(each ->
                         each.application().hasReceipt() && repository.commits().descendsFrom(head, each.anchor()))
                 .map(each -> each.application().getReceipt());
-        Set<ByteString> takenBack = takenBack();
+        Set<ByteString> rolledBack = rolledBack();
         return Stream.concat(records.getReceiptsList().stream(), open)
                 .filter(receipt -> receipt.getChangeId().equals(FolderRecords.bytes(change.blob())))
                 .filter(receipt -> receipt.getSequence() > after && receipt.getSequence() <= head.sequence())
-                .filter(receipt -> !receipt.getIsTakenBack() && !takenBack.contains(receipt.getCommit()))
+                .filter(receipt -> !receipt.getIsTakenBack() && !rolledBack.contains(receipt.getCommit()))
                 .map(receipt -> BlobId.of(receipt.getCommit().toByteArray()))
                 .filter(this::isInHistory)
                 .map(CommitId::new)
@@ -188,15 +188,15 @@ final class Base {
                         .noneMatch(each -> each.sequence() == commit.sequence());
     }
 
-    private Set<ByteString> takenBack() {
-        return takeBacks.stream()
-                .map(each -> FolderRecords.bytes(each.taken().id()))
+    private Set<ByteString> rolledBack() {
+        return rollbacks.stream()
+                .map(each -> FolderRecords.bytes(each.target().id()))
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether commits that the records do not know of have taken back changes of the folder. */
-    boolean hasTakeBacks() {
-        return !takeBacks.isEmpty();
+    /** Returns whether commits that the records do not know of have rolled back changes of the folder. */
+    boolean hasRollbacks() {
+        return !rollbacks.isEmpty();
     }
 
     /** Returns the fields that the next application inherits, if its files name an export, or none. */
@@ -234,7 +234,7 @@ final class Base {
         return store.add(
                 application,
                 isAtHead ? null : head,
-                takenBack(),
+                rolledBack(),
                 now -> id(store.newest(store.anchored(now), branch, head)).equals(id(applied)));
     }
 

@@ -39,7 +39,7 @@ final class BaseSearch {
     private static final String RENAMED =
             "files of the same export were applied under another name (restore it in revtree.yaml)";
     private static final String FORGOTTEN = "the last apply of the folder was forgotten";
-    private static final String TAKEN_BACK = "an apply was taken back, and the base before it is not known";
+    private static final String ROLLED_BACK = "an apply was taken back, and the base before it is not known";
 
     /**
      * The result of a search.
@@ -117,7 +117,7 @@ final class BaseSearch {
             return new Found(FolderReport.Base.NONE, List.of(Contents.of(head, List.of())), false, NEVER);
         }
         if (applied.getIsLost() || !overlaps(applied)) {
-            return lost(applied.getIsLost() ? TAKEN_BACK : UNCOVERED);
+            return lost(applied.getIsLost() ? ROLLED_BACK : UNCOVERED);
         }
         return new Found(FolderReport.Base.APPLIED, List.of(Contents.of(applied)), false, UNCOVERED);
     }

@@ -234,7 +234,7 @@ final class FolderMerge {
                 .write(new Snapshot(next, coverage, formerTexts));
     }
 
-    /** Returns the way back from the next base, for a commit with a deadline. */
+    /** Returns the rollback from the next base, for a commit with a deadline. */
     Undo undo(CommitObject commit, Content next) {
         Undo.Builder undo =
                 Undo.newBuilder().setTransaction(commit.transaction().toString());

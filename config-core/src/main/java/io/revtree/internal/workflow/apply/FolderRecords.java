@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FolderRecords {
 
-    /** The number of a folder's commits that are remembered, for plans that are applied twice and commits that are taken back. */
+    /** The number of a folder's commits that are remembered, for plans that are applied twice and commits that are rolled back. */
     static final int RECEIPTS_MAX = 1_000;
 
     private static final String EXPORT = "export";
@@ -106,7 +106,7 @@ final class FolderRecords {
                 .toList();
     }
 
-    /** Returns the transactions of the commits that can be taken back, or whose rollback the folders may not have followed yet. */
+    /** Returns the transactions of the commits that can be rolled back, or whose rollback the folders may not have followed yet. */
     Set<String> transactionsWithDeadlines() {
         return namesAfter(repository, TagRef.PREFIX + SideRefs.DEADLINE_TAGS, "[.]");
     }
@@ -170,14 +170,14 @@ final class FolderRecords {
      * Writes a record, as step 1 of the class comment.
      *
      * @param sentOn the head on which its commit goes out; null if its anchor has landed already
-     * @param takenBack the commits whose receipts are marked in the same transaction
+     * @param rolledBack the commits whose receipts are marked in the same transaction
      * @param isCurrent the condition, which is tested in that transaction
      * @return false if the condition does not hold, and nothing was recorded
      */
     boolean add(
             Application.Builder application,
             @Nullable CommitObject sentOn,
-            Set<ByteString> takenBack,
+            Set<ByteString> rolledBack,
             Predicate<Records> isCurrent) {
         String id = HexFormat.of().formatHex(SystemCalls.random(2).array());
         application.setId(id).setSentOn(sentOn == null ? ByteString.EMPTY : bytes(sentOn.id()));
@@ -190,7 +190,7 @@ final class FolderRecords {
                     .mapToLong(Application::getNumber)
                     .max()
                     .orElse(0);
-            return with(tree, marked(records, takenBack).addApplications(application.setNumber(number + 1)));
+            return with(tree, marked(records, rolledBack).addApplications(application.setNumber(number + 1)));
         }));
         if (!has(written, id)) {
             return false;
@@ -204,20 +204,20 @@ final class FolderRecords {
         return true;
     }
 
-    /** Notes that a commit of the folder was taken back. */
-    void markTakenBack(BlobId commit) {
+    /** Notes that a commit of the folder was rolled back. */
+    void markRolledBack(BlobId commit) {
         Tree unused =
                 side.commitIfExists(tree -> with(tree, marked(records(tree), Set.of(bytes(commit)))), () -> false);
     }
 
-    private static Records.Builder marked(Records records, Set<ByteString> takenBack) {
+    private static Records.Builder marked(Records records, Set<ByteString> rolledBack) {
         Records.Builder edited = records.toBuilder();
         List<Receipt.Builder> receipts = new ArrayList<>(edited.getReceiptsBuilderList());
         edited.getApplicationsBuilderList().stream()
                 .filter(Application.Builder::hasReceipt)
                 .forEach(application -> receipts.add(application.getReceiptBuilder()));
         receipts.stream()
-                .filter(receipt -> takenBack.contains(receipt.getCommit()))
+                .filter(receipt -> rolledBack.contains(receipt.getCommit()))
                 .forEach(receipt -> receipt.setIsTakenBack(true));
         return edited;
     }

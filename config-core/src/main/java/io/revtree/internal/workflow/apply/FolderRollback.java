@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
- * A commit of a folder that was taken back, and its effect on the folder's records. The parents of both commits must be kept.
+ * A commit of a folder that was rolled back, and its effect on the folder's records. The parents of both commits must be kept.
  *
- * @param by the commit that took it back
+ * @param by the commit that rolled it back
  */
-record FolderRollback(Repository repository, CommitObject taken, CommitObject by) {
+record FolderRollback(Repository repository, CommitObject target, CommitObject by) {
 
     /** Returns an application without the changes that the commit has made to the base. */
     Application of(Application application) {
@@ -25,7 +25,7 @@ record FolderRollback(Repository repository, CommitObject taken, CommitObject by
         int own = undos.stream()
                 .map(Undo::getTransaction)
                 .toList()
-                .indexOf(taken.transaction().toString());
+                .indexOf(target.transaction().toString());
         Undo undo = own < 0 ? Undo.getDefaultInstance() : undos.get(own);
         UnaryOperator<Snapshot> change = undo.hasBefore() ? byRecord(contents, undo) : byHistory(contents);
         UnaryOperator<Content> undone = content -> contents.write(change.apply(contents.read(content)));
@@ -63,8 +63,8 @@ record FolderRollback(Repository repository, CommitObject taken, CommitObject by
         // it.
         return files -> contents.patched(
                 contents.patched(files, contents.treeOf(parent(by)), contents.treeOf(by)),
-                contents.treeOf(taken),
-                contents.treeOf(parent(taken)));
+                contents.treeOf(target),
+                contents.treeOf(parent(target)));
     }
 
     private CommitObject parent(CommitObject commit) {

@@ -122,23 +122,23 @@ public final class StoredFolders implements Folders {
     /**
      * Takes the changes of a commit out of the base of the folder that made it, so that applying makes them again. It can be repeated.
      *
-     * @param taken the commit that was taken back
-     * @param by the commit that took it back. The parents of both must still be kept
+     * @param target the commit that was rolled back
+     * @param by the commit that rolled it back. The parents of both must still be kept
      */
-    public void takenBack(String branch, CommitObject taken, CommitObject by) {
-        ByteString id = FolderRecords.bytes(taken.id());
-        FolderRollback rollback = new FolderRollback(repository, taken, by);
+    public void rolledBack(String branch, CommitObject target, CommitObject by) {
+        ByteString id = FolderRecords.bytes(target.id());
+        FolderRollback rollback = new FolderRollback(repository, target, by);
         for (String name : FolderRecords.names(repository, HeadRef.PREFIX)) {
             FolderRecords records = new FolderRecords(repository, name);
             records.settle();
             Records read = records.read();
             if (read.getReceiptsList().stream().map(Receipt::getCommit).anyMatch(id::equals)) {
                 Export export = records.export(read);
-                if (export != null && isBetween(taken, export.anchor(), by)) {
+                if (export != null && isBetween(target, export.anchor(), by)) {
                     records.moveExport(export, by, rollback.of(export.content()));
                 }
-                moveBase(records, branch, by, (base, anchor) -> base.hasTakeBacks());
-                records.markTakenBack(taken.id());
+                moveBase(records, branch, by, (base, anchor) -> base.hasRollbacks());
+                records.markRolledBack(target.id());
             }
         }
     }

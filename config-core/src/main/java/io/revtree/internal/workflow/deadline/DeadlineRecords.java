@@ -213,8 +213,8 @@ final class DeadlineRecords {
     }
 
     /**
-     * Returns the beginnings of the names of the tags that are needed: those of open records, and of each commit that was taken back
-     * after a needed one was made over it. The way back of that one leads past both.
+     * Returns the beginnings of the names of the tags that are needed: those of open records, and of each commit that was rolled back
+     * after a needed one was made over it. The rollback of that one leads past both.
      */
     private static Set<String> tagPrefixes(List<Entry> entries) {
         List<Entry> needed = new ArrayList<>();

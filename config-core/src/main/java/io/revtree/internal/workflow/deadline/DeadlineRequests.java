@@ -36,7 +36,7 @@ final class DeadlineRequests implements Confirmations {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Requests");
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{" + RefName.ID_DIGITS_MIN + ",64}");
     private static final int LISTED_MAX = 10;
-    private static final int TAKEN_BACK_MAX = 5;
+    private static final int ROLLED_BACK_MAX = 5;
 
     private final Repository repository;
     private final DeadlineRecords records;
@@ -82,7 +82,7 @@ final class DeadlineRequests implements Confirmations {
                 .filter(entry -> entry.getState() == State.TAKEN_BACK && entry.getTime() + entry.getWithin() >= oldest)
                 .sorted(Comparator.comparingLong(Entry::getEnded).reversed())
                 .filter(entry -> !visible(List.of(entry)).isEmpty())
-                .limit(TAKEN_BACK_MAX)
+                .limit(ROLLED_BACK_MAX)
                 .map(this::status)
                 .toList();
     }
@@ -138,7 +138,7 @@ final class DeadlineRequests implements Confirmations {
     @Override
     public DeadlineStatus rollback(@Nullable String revision) {
         Entry entry = find(revision);
-        Entry decided = present(entry, settler.takeBack(entry, "rolled back by " + caller));
+        Entry decided = present(entry, settler.rollBack(entry, "rolled back by " + caller));
         if (decided.getState() == State.TAKING_BACK) {
             try {
                 decided = present(entry, settler.carryOut(decided));

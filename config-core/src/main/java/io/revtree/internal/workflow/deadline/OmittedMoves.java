@@ -28,12 +28,12 @@ import java.util.stream.Stream;
  * or lose the node, and the later change cannot go to the old key, to which its secrets are not bound. They stay together, since moved
  * nodes may refer to each other.
  *
- * @param isTakenBack whether the replay has passed the rollback of the commit
+ * @param isRolledBack whether the replay has passed the rollback of the commit
  * @param paths the new paths by the old ones; empty for a commit without moves
  */
 record OmittedMoves(
         long sequence,
-        boolean isTakenBack,
+        boolean isRolledBack,
         TreeSchema schema,
         Tree before,
         Tree after,
@@ -57,7 +57,7 @@ record OmittedMoves(
         return later.stream().anyMatch(each -> areBuiltOn(each.before, each.after));
     }
 
-    OmittedMoves takenBack() {
+    OmittedMoves rolledBack() {
         return new OmittedMoves(sequence, true, schema, before, after, paths);
     }
 

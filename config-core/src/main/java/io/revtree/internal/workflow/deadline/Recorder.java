@@ -143,11 +143,11 @@ final class Recorder implements DeadlineGuard {
     public NavigableMap<Long, Long> rollbacks(String branch, CommitObject head) {
         NavigableMap<Long, Long> rollbacks = new TreeMap<>();
         for (Entry entry : records.read()) {
-            boolean isTakenBack = entry.getState() == Entry.State.TAKEN_BACK;
+            boolean isRolledBack = entry.getState() == Entry.State.TAKEN_BACK;
             boolean isOpen =
-                    DeadlineRecords.isUndecided(entry) || (isTakenBack && entry.getResultSequence() > head.sequence());
+                    DeadlineRecords.isUndecided(entry) || (isRolledBack && entry.getResultSequence() > head.sequence());
             if (entry.getBranch().equals(branch)
-                    && (isOpen || (isTakenBack && !rollbacks.isEmpty()))
+                    && (isOpen || (isRolledBack && !rollbacks.isEmpty()))
                     && Whereabouts.has(repository.commits(), head, entry)) {
                 rollbacks.put(entry.getSequence(), isOpen ? UNDECIDED : entry.getResultSequence());
             }

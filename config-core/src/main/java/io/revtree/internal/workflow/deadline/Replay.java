@@ -27,7 +27,7 @@ final class Replay {
     private final Tree real;
     private final Tree imagined;
 
-    /** The commits that count as not made, the newest first, without those that took them back. */
+    /** The commits that count as not made, the newest first, without those that rolled them back. */
     private final List<Omission> omissions;
 
     /** The moves of these commits that only the real tree has, the newest first. */
@@ -91,8 +91,8 @@ final class Replay {
 
     /** Returns this replay after a commit that counts as not made. */
     Replay skipping(Tree before, Tree after, CommitObject commit) {
-        if (commit.takesBack() > 0) {
-            return new Replay(merger, after, at(before), omissions, outlasting(commit.takesBack()));
+        if (commit.rollsBack() > 0) {
+            return new Replay(merger, after, at(before), omissions, outlasting(commit.rollsBack()));
         }
         List<Omission> more = new ArrayList<>(omissions);
         more.add(0, new Omission(before, after));
@@ -105,10 +105,10 @@ final class Replay {
     private List<OmittedMoves> outlasting(long sequence) {
         List<OmittedMoves> left = new ArrayList<>();
         for (OmittedMoves each : moves) {
-            if (each.sequence() != sequence && !each.isTakenBack()) {
+            if (each.sequence() != sequence && !each.isRolledBack()) {
                 left.add(each);
             } else if (each.areBuiltOn(left)) {
-                left.add(each.takenBack());
+                left.add(each.rolledBack());
             }
         }
         return left;

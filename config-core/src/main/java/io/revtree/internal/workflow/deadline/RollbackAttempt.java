@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process's try to commit the way back of a record. Of all such tries at most one lands: each looks for that commit below the
+ * One process's try to commit the rollback of a record. Of all such tries at most one lands: each looks for that commit below the
  * head that it goes out on, while the record still holds that history. For one use.
  */
 final class RollbackAttempt implements CommitAttempt {
@@ -31,7 +31,7 @@ final class RollbackAttempt implements CommitAttempt {
     private final Branch branch;
     private final Entry entry;
     private final CommitObject target;
-    private @Nullable RollbackTree way;
+    private @Nullable RollbackTree replayed;
     private volatile @Nullable CommitObject done;
     private volatile boolean isMerged;
     private volatile long absentAt;
@@ -44,12 +44,12 @@ final class RollbackAttempt implements CommitAttempt {
         this.target = target;
     }
 
-    /** Returns the commit that took the target back, whoever made it; null if the target is a merge that somebody has made for good. */
+    /** Returns the commit that rolled the target back, whoever made it; null if the target is a merge that somebody has made for good. */
     @Nullable
     CommitObject run() {
         catchUp();
         CommitInfo info = new CommitInfo(
-                target.takeBackTransaction(),
+                target.rollbackTransaction(),
                 target.author(),
                 entry.getReason() + ": " + target.id(),
                 null,
@@ -62,14 +62,14 @@ final class RollbackAttempt implements CommitAttempt {
         return isMerged ? null : done != null ? done : landed.next().commit();
     }
 
-    /** Returns the sequence of a head in the store that was seen without the way back; 0 for none. */
+    /** Returns the sequence of a head in the store that was seen without the rollback; 0 for none. */
     long absentAt() {
         return absentAt;
     }
 
     @Override
     public BranchUpdate onto(BranchHead head) {
-        RollbackTree back = wayTo(head);
+        RollbackTree tree = treeAt(head);
         isMerged = done == null
                 && !entry.getMerged().isEmpty()
                 && repository
@@ -82,8 +82,8 @@ final class RollbackAttempt implements CommitAttempt {
         String failure = entry.getFailedTarget().isEmpty()
                 ? ""
                 : "\n\nThe target was " + DeadlineRecords.line(entry.getFailedTarget(), 500);
-        String body = failure + back.stays().under("Later commits have changed these places, which stay as they are:");
-        return new BranchUpdate.Settlement(back.treeFor(head), null, findings -> body + violations(findings));
+        String body = failure + tree.stays().under("Later commits have changed these places, which stay as they are:");
+        return new BranchUpdate.Settlement(tree.treeFor(head), null, findings -> body + violations(findings));
     }
 
     private static String violations(Findings findings) {
@@ -101,28 +101,28 @@ final class RollbackAttempt implements CommitAttempt {
         long before;
         do {
             before = behind;
-            long reached = wayTo(branch.refresh()).sequence();
+            long reached = treeAt(branch.refresh()).sequence();
             behind = branch.refresh().commit().sequence() - reached;
         } while (done == null && behind > BEHIND_MAX && behind < before - before / 4);
     }
 
-    private RollbackTree wayTo(BranchHead head) {
+    private RollbackTree treeAt(BranchHead head) {
         boolean isStored = head == branch.head();
-        RollbackTree back = way;
-        way = null; // one that throws is half advanced
-        if (back == null || !back.advanceTo(head)) {
-            back = new RollbackTree(repository, branch, target, head.commit().schema());
-            boolean unused = back.advanceTo(head);
+        RollbackTree tree = replayed;
+        replayed = null; // one that throws is half advanced
+        if (tree == null || !tree.advanceTo(head)) {
+            tree = new RollbackTree(repository, branch, target, head.commit().schema());
+            boolean unused = tree.advanceTo(head);
         }
-        way = back;
-        done = back.done();
+        replayed = tree;
+        done = tree.done();
         if (isStored && done == null) {
             absentAt = head.commit().sequence();
         }
-        return back;
+        return tree;
     }
 
-    /** Notes in the record that the way back may land, so that the commit cannot be confirmed after a veto. */
+    /** Notes in the record that the rollback may land, so that the commit cannot be confirmed after a veto. */
     @Override
     public Consumer<Draft> announcer() {
         return draft -> {

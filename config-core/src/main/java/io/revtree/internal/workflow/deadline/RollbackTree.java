@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  * The tree of a branch without the change of one commit. Not thread-safe.
  *
  * <p>A revert is not enough. It would undo a value that somebody has set away and back again, and return to a value whose own commit
- * was taken back. So history is replayed:
+ * was rolled back. So history is replayed:
  *
  * <ol>
- *   <li>Go back to the parent of the commit, and further to that of each commit that was taken back on the way.
- *   <li>Go forward again. Skip the commits that were taken back and those that did so. Each other commit wins where it meets the
+ *   <li>Go back to the parent of the commit, and further to that of each commit that was rolled back on the way.
+ *   <li>Go forward again. Skip the commits that were rolled back and those that did so. Each other commit wins where it meets the
  *       difference that this leaves, unless it only seals secrets anew.
  *   <li>Do that twice, with the commit and without it. The difference of the two results is applied to the head.
  * </ol>
@@ -56,8 +56,8 @@ final class RollbackTree {
     private final TreeContext types;
     private final SecretMerge merger;
 
-    /** The sequences of the commits that were taken back. */
-    private final Set<Long> takenBack = new HashSet<>();
+    /** The sequences of the commits that were rolled back. */
+    private final Set<Long> rolledBack = new HashSet<>();
 
     private final Set<Long> skipped = new HashSet<>();
     private final Listing stays = new Listing();
@@ -93,7 +93,7 @@ final class RollbackTree {
 
     /**
      * Replays history up to a head, which may be a draft. Returns false if that takes a new instance: the head has another schema, does
-     * not follow the last one, or another commit was taken back in between.
+     * not follow the last one, or another commit was rolled back in between.
      */
     boolean advanceTo(BranchHead head) {
         drafts = branch.unpublishedHeads();
@@ -117,16 +117,16 @@ final class RollbackTree {
             if (count % BATCH_COMMITS == 0) {
                 batches.add(first);
             }
-            if (first.takesBack() == target.sequence()) {
+            if (first.rollsBack() == target.sequence()) {
                 done = first;
                 reached = first;
                 return true;
-            } else if (first.takesBack() > 0 && first.sequence() > start) {
+            } else if (first.rollsBack() > 0 && first.sequence() > start) {
                 if (from != null) {
                     return false;
                 }
-                takenBack.add(first.takesBack());
-                start = Math.min(start, first.takesBack() - 1);
+                rolledBack.add(first.rollsBack());
+                start = Math.min(start, first.rollsBack() - 1);
             }
         }
 
@@ -134,7 +134,7 @@ final class RollbackTree {
         if (from == null) {
             Tree tree = tree(first);
             without = new Replay(merger, tree, tree);
-            with = takenBack.isEmpty() ? null : without;
+            with = rolledBack.isEmpty() ? null : without;
         }
         reached = first;
         Collections.reverse(batches);
@@ -151,7 +151,7 @@ final class RollbackTree {
         return Objects.requireNonNull(reached).sequence();
     }
 
-    /** Returns the commit that has taken the target back already; null if there is none. */
+    /** Returns the commit that has rolled the target back already; null if there is none. */
     @Nullable
     CommitObject done() {
         return done;
@@ -166,7 +166,7 @@ final class RollbackTree {
     Tree treeFor(BranchHead head) {
         Tree now = branch.treeOf(head, types);
         Replay replay = Objects.requireNonNull(without);
-        // A conflict here is with what an earlier way back has left: the edit of a hook, or a secret that was sealed
+        // A conflict here is with what an earlier rollback has left: the edit of a hook, or a secret that was sealed
         // anew.
         Tree replayed = with == null
                 ? replay.at(now)
@@ -215,7 +215,7 @@ final class RollbackTree {
         // A commit behind pruned ones stands for these too, so it cannot be left out.
         boolean isWhole = parent.sequence() == commit.sequence() - 1;
         boolean isTarget = isWhole && commit.id().equals(target.id());
-        boolean isSkipped = isWhole && (takenBack.contains(commit.sequence()) || skipped.contains(commit.takesBack()));
+        boolean isSkipped = isWhole && (rolledBack.contains(commit.sequence()) || skipped.contains(commit.rollsBack()));
         if (!isTarget && !isSkipped && !(mayMeet && meets(parent, commit))) {
             return;
         }

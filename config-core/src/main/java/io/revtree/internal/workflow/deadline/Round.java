@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One look at all records, sorted by the place of their commits. Each list has the oldest commit first, so that commits which are taken
+ * One look at all records, sorted by the place of their commits. Each list has the oldest commit first, so that commits which are rolled
  * back together do not return to each other's values on the way.
  *
  * @param beganNanos a moment before the records were read

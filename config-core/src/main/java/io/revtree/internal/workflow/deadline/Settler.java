@@ -63,7 +63,7 @@ final class Settler {
         this.endings = endings;
     }
 
-    /** Decides that a commit stays, if it waits, or if its way back has failed and none can land any more. */
+    /** Decides that a commit stays, if it waits, or if its rollback has failed and none can land any more. */
     @Nullable
     Entry confirm(Entry entry, String reason) {
         return decide(
@@ -83,9 +83,9 @@ final class Settler {
                 .clearProblem();
     }
 
-    /** Decides that a commit is taken back, if it waits. */
+    /** Decides that a commit is rolled back, if it waits. */
     @Nullable
-    Entry takeBack(Entry entry, String reason) {
+    Entry rollBack(Entry entry, String reason) {
         return decide(
                 entry, Settler::waits, next -> next.setState(State.TAKING_BACK).setReason(reason));
     }
@@ -142,7 +142,7 @@ final class Settler {
     /** Carries out the decision of a record, if there is one to carry out. A lasting fault is recorded, and then thrown. */
     @Nullable
     Entry carryOut(Entry entry) {
-        RollbackAttempt back = null;
+        RollbackAttempt attempt = null;
         try {
             if (entry.getState() == State.CONFIRMING) {
                 return end(entry, State.CONFIRMED, addMerge(entry));
@@ -150,9 +150,9 @@ final class Settler {
                 return entry;
             }
             CommitObject target = commit(entry);
-            back = new RollbackAttempt(repository, records, branches.open(entry.getBranch()), entry, target);
+            attempt = new RollbackAttempt(repository, records, branches.open(entry.getBranch()), entry, target);
             // A rollback is never refused for the memory of the request that asks for it.
-            CommitObject result = WorkMemory.call(null, back::run);
+            CommitObject result = WorkMemory.call(null, attempt::run);
             if (result == null) {
                 return decide(
                         entry,
@@ -161,13 +161,13 @@ final class Settler {
                                 .setState(State.CONFIRMED)
                                 .clearResultSequence());
             }
-            listener.takenBack(entry.getBranch(), target, result);
+            listener.rolledBack(entry.getBranch(), target, result);
             return end(entry, State.TAKEN_BACK, result);
         } catch (RuntimeException e) {
             if (isPassing(e)) {
                 throw e;
             }
-            long absentAt = back == null ? 0 : back.absentAt();
+            long absentAt = attempt == null ? 0 : attempt.absentAt();
             Entry now = decide(
                     entry,
                     old -> old.getState() == entry.getState(),

@@ -1,5 +1,5 @@
 /**
- * Commits that are taken back unless they are confirmed in time: their records, the keeper of their deadlines, and the way back. No
+ * Commits that are rolled back unless they are confirmed in time: their records, the keeper of their deadlines, and the rollback. No
  * decision rests on a clock or a lease; each is a transaction on the record.
  */
 @NullMarked

@@ -30,7 +30,7 @@ public final class Agenda {
      * @param nextTry the end of its backoff; null for none, as after a change or a retry
      * @param openLease the number of the lease under which a call is open; 0 for none
      * @param openTimeout the time-out of that call
-     * @param isUrgent whether it is due because a commit was taken back, so that no brake holds it
+     * @param isUrgent whether it is due because a commit was rolled back, so that no brake holds it
      */
     public record Entry(
             Kind kind,

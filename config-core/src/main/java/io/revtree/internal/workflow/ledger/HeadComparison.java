@@ -109,7 +109,7 @@ final class HeadComparison {
             followMoves();
         }
         if (continues && records.pending().findAny().isPresent()) {
-            timeline.takeBacksAfter(cursor.getSequence()).forEach(this::hurry);
+            timeline.rollbackStepsAfter(cursor.getSequence()).forEach(this::hurry);
         }
         records.header().setCursor(next);
     }
@@ -171,17 +171,17 @@ final class HeadComparison {
         }
     }
 
-    /** Frees the targets from the brakes that a commit made due by taking another one back. */
-    private void hurry(Step takeBack) {
+    /** Frees the targets from the brakes that a commit made due by rolling another one back. */
+    private void hurry(Step rollback) {
         try {
-            for (String path : takeBack.madeDue(records, reader -> true)) {
+            for (String path : rollback.madeDue(records, reader -> true)) {
                 Pending old = records.pending(path);
                 if (old != null && !old.getDrifted()) {
                     Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
                     records.putPending(
                             path,
-                            pending.setTakeBack(takeBack.sequence())
-                                    .setCountsAsRemoval(old.getCountsAsRemoval() && !takeBack.removes(path)));
+                            pending.setTakeBack(rollback.sequence())
+                                    .setCountsAsRemoval(old.getCountsAsRemoval() && !rollback.removes(path)));
                 }
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
@@ -192,9 +192,9 @@ final class HeadComparison {
     /** Does the same for a target whose call has ended, for only now are its reads known. */
     void hurry(Pending.Builder pending, String path, @Nullable ResultOrBuilder call, long firstAfter) {
         try {
-            for (Step takeBack : firstAfter == 0 ? List.<Step>of() : timeline.takeBacksAfter(firstAfter - 1)) {
-                if (takeBack.changes(path, call)) {
-                    pending.setTakeBack(takeBack.sequence());
+            for (Step rollback : firstAfter == 0 ? List.<Step>of() : timeline.rollbackStepsAfter(firstAfter - 1)) {
+                if (rollback.changes(path, call)) {
+                    pending.setTakeBack(rollback.sequence());
                 }
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {

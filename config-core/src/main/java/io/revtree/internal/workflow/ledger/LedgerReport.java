@@ -187,7 +187,7 @@ final class LedgerReport {
     /**
      * Returns how far commits have arrived.
      *
-     * @param isShown whether the caller may know that a commit was taken back
+     * @param isShown whether the caller may know that a commit was rolled back
      */
     List<Arrival> arrivals(
             Repository repository,
@@ -250,7 +250,7 @@ final class LedgerReport {
         try {
             return deadlines.rollbacks(records.header().getBranch(), head().commit());
         } catch (CorruptObjectException e) {
-            return Collections.emptyNavigableMap(); // damaged deadlines confirm nothing, and take nothing back
+            return Collections.emptyNavigableMap(); // damaged deadlines confirm nothing, and roll nothing back
         }
     }
 

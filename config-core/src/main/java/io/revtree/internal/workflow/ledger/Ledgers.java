@@ -145,7 +145,7 @@ public final class Ledgers implements Reconcilers {
 
     /**
      * Brings the records of a branch's reconcilers to its head, after a commit that they must see before it can be pruned: one with a
-     * new schema, which may seal secrets anew, or one that takes another back. A failure is only logged.
+     * new schema, which may seal secrets anew, or one that rolls another back. A failure is only logged.
      */
     public void follow(String branch) {
         follow(branch::equals);

@@ -3,7 +3,7 @@ package io.revtree.internal.workflow.ledger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the targets that one commit made due, by which that commit is confirmed or taken back. Immutable.
+ * The state of the targets that one commit made due, by which that commit is confirmed or rolled back. Immutable.
  *
  * @param madeAnyDue whether there is such a target
  * @param isApplied whether there is one, and each has applied the commit or a later state

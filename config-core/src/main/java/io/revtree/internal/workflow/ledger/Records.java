@@ -309,7 +309,7 @@ final class Records {
         pending.put(key, row);
     }
 
-    /** Returns whether no brake holds a target. Its removal by any other commit than the one that takes back is held as ever. */
+    /** Returns whether no brake holds a target. Its removal by any other commit than the one that rolls back is held as ever. */
     static boolean isUrgent(Pending row) {
         return row.getTakeBack() > 0 && !row.getCountsAsRemoval();
     }

@@ -19,14 +19,14 @@ final class Timeline {
 
     private static final int STATES_KEPT_MAX = 1_024;
 
-    /** Most commits that are searched for those that take others back. Their keeper notes them in the records anyway. */
+    /** Most commits that are searched for those that roll others back. Their keeper notes them in the records anyway. */
     private static final int SEARCHED_MAX = 10_000;
 
     private final Repository repository;
     private final CommitState head;
     private final Map<Long, Optional<CommitState>> states = new HashMap<>();
     private final Map<Long, List<Step>> resealings = new HashMap<>();
-    private final Map<Long, List<Step>> takeBacks = new HashMap<>();
+    private final Map<Long, List<Step>> rollbackSteps = new HashMap<>();
 
     Timeline(Repository repository, CommitState head) {
         this.repository = repository;
@@ -89,17 +89,17 @@ final class Timeline {
         return resealings.computeIfAbsent(sequence, after -> stepsAfter(after, CommitObject::isSchemaUpgrade));
     }
 
-    /** Returns the commits after a sequence that take others back and can still be read, oldest first. */
-    List<Step> takeBacksAfter(long sequence) {
-        return takeBacks.computeIfAbsent(
-                searchedAfter(sequence), after -> stepsAfter(after, commit -> commit.takesBack() > 0));
+    /** Returns the commits after a sequence that roll others back and can still be read, oldest first. */
+    List<Step> rollbackStepsAfter(long sequence) {
+        return rollbackSteps.computeIfAbsent(
+                searchedAfter(sequence), after -> stepsAfter(after, commit -> commit.rollsBack() > 0));
     }
 
-    /** Returns the commits after a sequence that take others back, by the sequences of those others. */
+    /** Returns the commits after a sequence that roll others back, by the sequences of those others. */
     Map<Long, CommitObject> rollbacksAfter(long sequence) {
         Map<Long, CommitObject> found = new HashMap<>();
-        commitsAfter(searchedAfter(sequence), commit -> commit.takesBack() > 0)
-                .forEach(commit -> found.put(commit.takesBack(), commit));
+        commitsAfter(searchedAfter(sequence), commit -> commit.rollsBack() > 0)
+                .forEach(commit -> found.put(commit.rollsBack(), commit));
         return found;
     }
 
