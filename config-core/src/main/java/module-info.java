@@ -26,6 +26,8 @@ module io.revtree {
     exports io.revtree.proposal to
             com.google.protobuf,
             io.revtree.service;
+    exports io.revtree.internal.workflow.proposal to
+            io.revtree.service;
     exports io.revtree.index to
             com.google.protobuf;
     exports io.revtree.internal.workflow.lease to

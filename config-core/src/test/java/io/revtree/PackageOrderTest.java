@@ -32,6 +32,7 @@ class PackageOrderTest {
             "io.revtree.ledger",
             "io.revtree.apply",
             "io.revtree.deadline",
+            "io.revtree.proposal",
             "io.revtree.internal.proto.json",
             "io.revtree.internal.proto.wire",
             "io.revtree.internal.proto.schema",
@@ -57,7 +58,7 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.ledger",
             "io.revtree.internal.workflow.apply",
             "io.revtree.internal.workflow.deadline",
-            "io.revtree.proposal",
+            "io.revtree.internal.workflow.proposal",
             "io.revtree.internal.upkeep.gc",
             "io.revtree.internal.upkeep.verify",
             "io.revtree.internal.bridge",
@@ -107,6 +108,9 @@ class PackageOrderTest {
     }
 
     private static String layer(JavaClass type) {
+        if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {
+            return "io.revtree.internal.workflow.proposal"; // its name is released
+        }
         if (!type.getPackageName().equals("io.revtree")) {
             return type.getPackageName();
         }

@@ -10,6 +10,9 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.proposal.Landings;
+import io.revtree.internal.workflow.proposal.ProposalEntries;
+import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
@@ -54,14 +57,14 @@ public final class ProposalRecords {
 
     private final Repository repository;
     private final BiConsumer<String, Duration> deleteBranch;
-    private final Entries entries;
+    private final ProposalEntries entries;
     private final Landings landings;
 
     /** @param deleteBranch deletes a branch with a grace */
     public ProposalRecords(Repository repository, BiConsumer<String, Duration> deleteBranch) {
         this.repository = repository;
         this.deleteBranch = deleteBranch;
-        this.entries = new Entries(repository);
+        this.entries = new ProposalEntries(repository);
         this.landings = new Landings(repository, entries);
     }
 
@@ -230,7 +233,7 @@ public final class ProposalRecords {
      * records do not stop a rollback.
      */
     public static void rolledBack(Repository repository, CommitObject commit) {
-        Entries entries = new Entries(repository);
+        ProposalEntries entries = new ProposalEntries(repository);
         try {
             for (Entry stored : entries.all()) {
                 Entry entry = new Landings(repository, entries).settle(stored);

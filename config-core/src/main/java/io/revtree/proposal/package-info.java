@@ -1,4 +1,4 @@
-/** The records of proposals, and the steps by which one lands once. Rights and approvals are judged by the service. */
+/** The two classes of proposals whose names are released or stored. The rest is in {@code internal.workflow.proposal}. */
 @NullMarked
 package io.revtree.proposal;
 

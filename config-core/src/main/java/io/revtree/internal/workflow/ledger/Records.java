@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.object.Envelope;
@@ -45,9 +46,9 @@ final class Records {
     private final Tree tree;
     private final Header stored;
     private final Header.Builder header;
-    private final Table<Result> results;
-    private final Table<Pending> pending;
-    private final Table<Reader> readers;
+    private final SideTable<Result> results;
+    private final SideTable<Pending> pending;
+    private final SideTable<Reader> readers;
 
     private boolean savesCursor;
 
@@ -55,9 +56,9 @@ final class Records {
         this.tree = tree;
         this.stored = (Header) tree.root().message();
         this.header = stored.toBuilder();
-        this.results = new Table<>(tree, Header.RESULTS_FIELD_NUMBER, Result.class);
-        this.pending = new Table<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
-        this.readers = new Table<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
+        this.results = new SideTable<>(tree, Header.RESULTS_FIELD_NUMBER, Result.class);
+        this.pending = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
+        this.readers = new SideTable<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
     }
 
     Header.Builder header() {
@@ -134,7 +135,7 @@ final class Records {
 
     /** Compares paths in the order of their records. */
     static int compare(String one, String other) {
-        return Table.key(key(one)).compareTo(Table.key(key(other)));
+        return SideTable.key(key(one)).compareTo(SideTable.key(key(other)));
     }
 
     // Results

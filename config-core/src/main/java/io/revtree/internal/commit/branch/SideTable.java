@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.commit.branch;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.proto.schema.ChildField;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One container below the root of a side branch, as a sorted map from texts to records. Only reads are thread-safe. */
-final class Table<M extends Message> {
+public final class SideTable<M extends Message> {
 
     private final ChildField field;
     private final Class<M> type;
@@ -26,7 +26,7 @@ final class Table<M extends Message> {
 
     private Container rows;
 
-    Table(Tree tree, int fieldNumber, Class<M> type) {
+    public SideTable(Tree tree, int fieldNumber, Class<M> type) {
         this.field = Objects.requireNonNull(tree.root().type().child(fieldNumber));
         this.type = type;
         this.empty = tree.context().unset(field.type());
@@ -34,21 +34,20 @@ final class Table<M extends Message> {
         this.rows = stored;
     }
 
-    static Key key(String text) {
+    public static Key key(String text) {
         return Key.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    long size() {
+    public long size() {
         return rows.size();
     }
 
-    @Nullable
-    M get(String key) {
+    public @Nullable M get(String key) {
         return row(rows.get(key(key)));
     }
 
     /** Sets a record, whose key field must have the given key; null removes it. */
-    void put(String key, @Nullable M row) {
+    public void put(String key, @Nullable M row) {
         Key at = key(key);
         Node old = rows.get(at);
         if (row == null) {
@@ -64,12 +63,12 @@ final class Table<M extends Message> {
     }
 
     /** Returns all records by key. Later edits do not show in this lazy stream. */
-    Stream<M> all() {
+    public Stream<M> all() {
         return rows(LazyStreams.of(rows.entries(null)));
     }
 
     /** Returns the records whose keys begin with a prefix and are greater than a text, as {@link #all} does. */
-    Stream<M> range(String prefix, String after) {
+    public Stream<M> range(String prefix, String after) {
         Key first = key(prefix);
         Key last = key(after);
         if (last.compareTo(first) >= 0) {
@@ -84,8 +83,7 @@ final class Table<M extends Message> {
     }
 
     /** Returns the first record whose key begins with a prefix and is greater than a text; null if there is none. */
-    @Nullable
-    M first(String prefix, String after) {
+    public @Nullable M first(String prefix, String after) {
         Key first = key(prefix);
         Iterator<MapEntry<Node>> following = rows.entries(key(after));
         MapEntry<Node> row = following.hasNext() ? following.next() : null;
@@ -93,16 +91,16 @@ final class Table<M extends Message> {
     }
 
     /** Passes on the records that differ from those of an earlier table, as the old one and the new one. */
-    void changesSince(@Nullable Table<M> earlier, BiConsumer<@Nullable M, @Nullable M> changes) {
+    public void changesSince(@Nullable SideTable<M> earlier, BiConsumer<@Nullable M, @Nullable M> changes) {
         Iterator<Difference<Node>> differences = Container.differences(earlier == null ? null : earlier.rows, rows);
         differences.forEachRemaining(each -> changes.accept(row(each.left()), row(each.right())));
     }
 
-    boolean isEdited() {
+    public boolean isEdited() {
         return rows != stored;
     }
 
-    Node writeTo(Node root) {
+    public Node writeTo(Node root) {
         return isEdited() ? root.with(field, rows) : root;
     }
 

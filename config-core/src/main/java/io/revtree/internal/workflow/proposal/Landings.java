@@ -1,4 +1,4 @@
-package io.revtree.proposal;
+package io.revtree.internal.workflow.proposal;
 
 import io.revtree.Commit;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * A rejection stops step 1. A commit that is past it is fenced off by a new epoch, as a collection does, or else has won.
  */
-record Landings(Repository repository, Entries entries) {
+public record Landings(Repository repository, ProposalEntries entries) {
 
     /** The number of undecided commits at which they are fenced off, so that an entry cannot grow by crashes. */
     private static final int UNDECIDED_MAX = 16;
@@ -36,7 +36,7 @@ record Landings(Repository repository, Entries entries) {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.proposal.Landings");
 
     /** Returns whether a commit may be sent. */
-    boolean announce(Entry entry, Commit commit, Landing.Builder facts) {
+    public boolean announce(Entry entry, Commit commit, Landing.Builder facts) {
         CommitObject parent = repository.commits().read(commit.parents().get(0).blob());
         Landing landing = facts.setCommit(commit.id().toString())
                 .setSequence(commit.sequence())
@@ -53,8 +53,7 @@ record Landings(Repository repository, Entries entries) {
     }
 
     /** Decides the announced commits of an entry, as far as possible; returns null if the entry is gone. */
-    @Nullable
-    Entry settle(Entry entry) {
+    public @Nullable Entry settle(Entry entry) {
         List<Landing> announced = entry.getLandingsList();
         if (announced.isEmpty()) {
             return entry;

@@ -1,4 +1,4 @@
-package io.revtree.proposal;
+package io.revtree.internal.workflow.proposal;
 
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The side branch of proposals, as entries by number. A change can run twice, the second time on its own result. Thread-safe. */
-final class Entries {
+public final class ProposalEntries {
 
     /** The number of ended proposals that are remembered. */
     static final int ENDED_MAX = 200;
@@ -26,17 +26,16 @@ final class Entries {
     private final Repository repository;
     private volatile @Nullable SideBranch side;
 
-    Entries(Repository repository) {
+    public ProposalEntries(Repository repository) {
         this.repository = repository;
     }
 
     /** Reads all entries, by rising number. */
-    List<Entry> all() {
+    public List<Entry> all() {
         return read(tree -> tree == null ? List.of() : all(tree));
     }
 
-    @Nullable
-    Entry find(long id) {
+    public @Nullable Entry find(long id) {
         return this.<@Nullable Entry>read(tree -> find(tree, id));
     }
 
@@ -57,7 +56,7 @@ final class Entries {
      *
      * @param next gets the records, and returns the entry with a number above their last one
      */
-    Entry add(long token, Function<Records, Entry> next) {
+    public Entry add(long token, Function<Records, Entry> next) {
         Tree after = side().commit(tree -> {
             Records records = (Records) tree.read(ConfigPath.ROOT, -1);
             if (records.getEntriesList().stream().anyMatch(each -> each.getToken() == token)) {
@@ -73,8 +72,7 @@ final class Entries {
     }
 
     /** Changes an entry in one transaction; returns null if it is gone. */
-    @Nullable
-    Entry change(Entry entry, UnaryOperator<Entry> change) {
+    public @Nullable Entry change(Entry entry, UnaryOperator<Entry> change) {
         Tree after = side().commitIfExists(
                         tree -> {
                             Entry old = find(tree, entry);
@@ -85,7 +83,7 @@ final class Entries {
     }
 
     /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
-    void remove(Entry entry) {
+    public void remove(Entry entry) {
         Tree unused = side().commitIfExists(
                         tree -> {
                             Entry old = find(tree, entry);

@@ -1,4 +1,4 @@
-package io.revtree.proposal;
+package io.revtree.internal.workflow.proposal;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -26,7 +26,7 @@ public record ProposedCommits(
 
     private static final int LISTED_MAX = 100;
 
-    static ProposedCommits of(Commits all, CommitId merged, CommitId into) {
+    public static ProposedCommits of(Commits all, CommitId merged, CommitId into) {
         List<Commit> listed = new ArrayList<>();
         Set<String> authors = new HashSet<>();
         AtomicInteger count = new AtomicInteger();
