@@ -3,6 +3,7 @@ package io.revtree.cli;
 import io.revtree.ConfigException;
 import io.revtree.NoTreeException;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Text;
 import io.revtree.cli.terminal.UsageFault;
@@ -75,6 +76,7 @@ final class ErrorReporter {
         }
         if (fault instanceof UsageFault
                 || fault instanceof CommandFault
+                || fault instanceof InputException
                 || fault instanceof Output.NotWrittenException) {
             return message;
         }

@@ -6,7 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.Message;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ class JsonFuzzTest {
         Message read;
         try {
             read = JSON.parse(Format.JSON.source(text), Network.getDescriptor(), "net.json");
-        } catch (CommandFault e) {
+        } catch (InputException e) {
             assertThat(e.getMessage()).startsWith("net.json");
             return;
         }

@@ -152,4 +152,9 @@ public interface TreeState extends NodeReader {
      * @param isFirstParent whether a merge stands for the commits that it brought
      */
     List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent);
+
+    /** Returns whether a server has sent a commit to a reader of a part of the tree, who gets no hash of the content. */
+    static boolean isPartial(Commit commit) {
+        return commit.equals(commit.withoutRevision(commit.message()));
+    }
 }

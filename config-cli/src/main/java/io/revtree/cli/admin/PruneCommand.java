@@ -49,6 +49,9 @@ import picocli.CommandLine.Option;
         })
 public final class PruneCommand extends StoreCommand {
 
+    /** The ages up to which commits can be kept. */
+    static final String AGES = "from 0s to a thousand years";
+
     private static final String SINCE = "--since must be " + TimeText.FORMS;
     private static final String GRACE = "--grace must be a number followed by d, h, m or s, such as 12h";
 
@@ -182,7 +185,7 @@ public final class PruneCommand extends StoreCommand {
         Instant moment;
         try {
             if (!TimeText.isDate(text)) {
-                return Instant.now().minus(duration(SINCE, text, Retention::checkAge, Text.AGES));
+                return Instant.now().minus(duration(SINCE, text, Retention::checkAge, AGES));
             }
             moment = TimeText.date(text, LocalTime.MIN);
         } catch (DateTimeParseException e) {

@@ -16,7 +16,6 @@ import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
 import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
@@ -253,8 +252,8 @@ public final class ServeCommand extends StoreCommand {
         try {
             return Retention.checkAge(TimeText.duration(text));
         } catch (IllegalArgumentException e) {
-            throw usage("--retention must be a number followed by d, h, m or s, such as 30d, " + Text.AGES + ", not "
-                    + text);
+            throw usage("--retention must be a number followed by d, h, m or s, such as 30d, " + PruneCommand.AGES
+                    + ", not " + text);
         }
     }
 

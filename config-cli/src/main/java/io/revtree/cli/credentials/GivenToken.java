@@ -1,6 +1,7 @@
 package io.revtree.cli.credentials;
 
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.cli.terminal.UsageFault;
@@ -41,7 +42,7 @@ public final class GivenToken {
         return () -> {
             try {
                 last.set(read(file, terminal));
-            } catch (CommandFault | UsageFault e) {
+            } catch (CommandFault | InputException | UsageFault e) {
                 // The server decides whether the last one still holds.
             }
             return last.get();

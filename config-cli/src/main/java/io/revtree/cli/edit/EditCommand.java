@@ -4,6 +4,7 @@ import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
+import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
@@ -59,7 +60,7 @@ public final class EditCommand extends CommitCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            converter = Format.Converter.class,
+            converter = FormatConverter.class,
             description = "json or yaml; by default json, or that of FILE.")
     private @Nullable Format format;
 

@@ -12,6 +12,7 @@ import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.ConflictLines;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Text;
 import io.revtree.cli.write.SubtreeText;
 import io.revtree.service.Outcome;
@@ -72,7 +73,7 @@ final class EditedCommit {
         } catch (RuleViolationException e) {
             show(e.violations(), e.violationCount());
             throw isInteractive ? new ProblemShownException() : e;
-        } catch (CommandFault | ConfigException e) {
+        } catch (CommandFault | InputException | ConfigException e) {
             if (!isAboutText(e)) {
                 throw e;
             }
@@ -91,6 +92,7 @@ final class EditedCommit {
             return false; // The same text can be proposed.
         }
         return fault instanceof CommandFault
+                || fault instanceof InputException
                 || (ABOUT_TEXT.contains(RequestException.kindOf(fault))
                         && !(fault instanceof RevisionNotFoundException));
     }

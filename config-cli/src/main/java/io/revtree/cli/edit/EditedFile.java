@@ -3,6 +3,7 @@ package io.revtree.cli.edit;
 import io.revtree.Violation;
 import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.service.value.SourceLocation;
@@ -273,7 +274,7 @@ final class EditedFile implements AutoCloseable {
         if (isNeeded() && Files.exists(headerFile(file))) {
             try {
                 writeWithHeader(header, text());
-            } catch (CommandFault e) {
+            } catch (CommandFault | InputException e) {
                 // Both files stay, and a later command finds both.
             }
         }
@@ -288,7 +289,7 @@ final class EditedFile implements AutoCloseable {
         lock = next;
         try {
             writeWithHeader(header, next.lock(content()));
-        } catch (CommandFault e) {
+        } catch (CommandFault | InputException e) {
             // The text stays as it is, and the user is told.
         }
     }
@@ -296,7 +297,7 @@ final class EditedFile implements AutoCloseable {
     private boolean isLocked() {
         try {
             return TextLock.isLocked(text());
-        } catch (CommandFault e) {
+        } catch (InputException e) {
             return false;
         }
     }
@@ -305,7 +306,7 @@ final class EditedFile implements AutoCloseable {
     private boolean isExposed() {
         try {
             return !isLocked() && hasPlainSecret.test(text());
-        } catch (CommandFault e) {
+        } catch (InputException e) {
             return hasPlainSecret.test("");
         }
     }
@@ -322,7 +323,7 @@ final class EditedFile implements AutoCloseable {
     private boolean isNeeded() {
         try {
             return !discarded && (problem() != null || !text().stripTrailing().equals(shown));
-        } catch (CommandFault e) {
+        } catch (InputException e) {
             return true;
         }
     }

@@ -5,8 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Text;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.io.File;
@@ -49,7 +48,7 @@ public final class FileSchemas {
     public String of(String pattern) {
         List<Descriptor> types = schema.typesOf(pattern);
         if (types.size() != 1) {
-            throw new CommandFault(pattern + " matches nodes of " + types.size() + " types"
+            throw new InputException(pattern + " matches nodes of " + types.size() + " types"
                     + types.stream().map(Descriptor::getFullName).collect(Collectors.joining(", ", " (", ")"))
                     + "; give a pattern for nodes of one type");
         }
@@ -60,12 +59,12 @@ public final class FileSchemas {
      * Writes a schema for each kind of file into a folder.
      *
      * @param folder a folder with a manifest
-     * @param terminal gets the errors of the manifest
+     * @param listener gets the errors of the manifest
      * @return the settings of VS Code that assign the schemas to the files, for a workspace in the working directory
      */
-    public String write(Path folder, Terminal terminal) {
+    public String write(Path folder, FolderListener listener) {
         List<Kind> kinds = new ArrayList<>();
-        collect(new Kind(layout(folder, terminal).root, "", List.of()), kinds);
+        collect(new Kind(layout(folder, listener).root, "", List.of()), kinds);
         String prefix = Path.of("")
                 .toAbsolutePath()
                 .relativize(folder.toAbsolutePath().normalize())
@@ -93,17 +92,17 @@ public final class FileSchemas {
     }
 
     /** Reads the manifest alone: the errors of other files are what an editor is wanted for. */
-    private Layout layout(Path folder, Terminal terminal) {
-        FolderTexts texts = FolderTexts.read(folder, terminal);
+    private Layout layout(Path folder, FolderListener listener) {
+        FolderTexts texts = FolderTexts.read(folder, listener);
         String file = texts.shown(Manifest.FILE);
         String text = texts.texts().get(Manifest.FILE);
         FolderFaults faults = text == null ? texts.faults() : new FolderFaults();
         Manifest manifest = text == null ? null : Manifest.parse(text, file, faults);
-        faults.refuse(texts.folder(), terminal, "");
+        faults.refuse(texts.folder(), listener, "");
         try {
             return new Layout(schema, Objects.requireNonNull(manifest).patterns(), List.of());
         } catch (InvalidPathException e) {
-            throw new CommandFault(file + ": " + e.getMessage(), e);
+            throw new InputException(file + ": " + e.getMessage(), e);
         }
     }
 
@@ -153,7 +152,7 @@ public final class FileSchemas {
             Files.deleteIfExists(file);
             Files.writeString(file, JsonCodec.pretty(content) + "\n", StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
-            throw new CommandFault(file + " cannot be written: " + Text.reason(e), e);
+            throw new InputException(file + " cannot be written: " + Text.reason(e), e);
         }
     }
 

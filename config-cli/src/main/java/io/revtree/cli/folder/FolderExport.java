@@ -3,18 +3,16 @@ package io.revtree.cli.folder;
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.Layout.NodeFile;
-import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.Format;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.format.Json;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Text;
-import io.revtree.cli.terminal.UsageFault;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.service.FolderOutcome;
+import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.RequestException;
@@ -72,40 +70,49 @@ public final class FolderExport {
 
     private final Path directory;
     private final Options options;
-    private final TreeConnection tree;
+    private final TreeHead head;
+    private final Json json;
     private final TreeState state;
-    private final Terminal terminal;
+    private final FolderListener listener;
     private final FolderTexts folder;
 
     /** The manifest that the folder has; null if it has none, or a broken one that is replaced. */
     private final @Nullable Manifest old;
 
-    private FolderExport(Path directory, Options options, TreeConnection tree, TreeState state, Terminal terminal) {
+    private FolderExport(
+            Path directory, Options options, TreeHead head, Json json, TreeState state, FolderListener listener) {
         this.directory = directory;
         this.options = options;
-        this.tree = tree;
+        this.head = head;
+        this.json = json;
         this.state = state;
-        this.terminal = terminal;
-        this.folder = FolderTexts.readAny(directory, terminal);
+        this.listener = listener;
+        this.folder = FolderTexts.readAny(directory, listener);
         String text = folder.texts().get(Manifest.FILE);
         FolderFaults faults = new FolderFaults();
         this.old = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
         if (!options.isForced || options.patterns.isEmpty()) {
-            faults.refuse(folder.folder(), terminal, "; nothing was exported");
+            faults.refuse(folder.folder(), listener, "; nothing was exported");
         }
     }
 
-    /** Exports a state of a tree. Errors in files and progress go to the terminal. */
+    /** Exports a state of a tree. Errors in files and progress go to the listener. */
     public static Result run(
-            Path directory, Options options, TreeConnection tree, TreeState state, Keeper keeper, Terminal terminal) {
+            Path directory,
+            Options options,
+            TreeHead head,
+            Json json,
+            TreeState state,
+            Keeper keeper,
+            FolderListener listener) {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
-            throw new CommandFault(directory + " is not a directory; name one for --dir, or a new one");
+            throw new InputException(directory + " is not a directory; name one for --dir, or a new one");
         }
         if (options.patterns.isEmpty() && !Files.exists(directory.resolve(Manifest.FILE))) {
-            throw new UsageFault(directory + " has no " + Manifest.FILE
+            throw RequestException.malformed(directory + " has no " + Manifest.FILE
                     + " yet; say which nodes get files, as in --split / or --split '/sites/*'");
         }
-        return new FolderExport(directory, options, tree, state, terminal).export(keeper);
+        return new FolderExport(directory, options, head, json, state, listener).export(keeper);
     }
 
     private Result export(Keeper keeper) {
@@ -114,14 +121,14 @@ public final class FolderExport {
         List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
         Layout layout = new Layout(state.schema(), patterns, old == null ? List.of() : old.longKeys());
         refuseHiddenParts(name, layout);
-        Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, terminal);
+        Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, listener);
         List<String> canonical = layout.patterns.patterns();
         Manifest unexported = new Manifest(name, canonical, null, canonical, List.of());
         List<String> gone = new ArrayList<>();
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
         FolderFaults unreadable = new FolderFaults();
         FolderFiles files = new FolderFiles(
-                folder, Objects.requireNonNullElse(old, unexported), layout, present, unreadable, terminal);
+                folder, Objects.requireNonNullElse(old, unexported), layout, present, unreadable, listener);
 
         // Compare them.
         List<NodeFile> kept = new ArrayList<>();
@@ -146,12 +153,11 @@ public final class FolderExport {
             String remedy = "; correct the files, or add " + FORCE;
             // A plan reads the files by their own patterns, and by the newest schema.
             if (old == null
-                    || (isSameFolder
-                            && state.commit().id().equals(tree.head().commit().id()))) {
-                unreadable.refuse(folder.folder(), terminal, remedy);
+                    || (isSameFolder && state.commit().id().equals(head.commit().id()))) {
+                unreadable.refuse(folder.folder(), listener, remedy);
                 refuseEdits(files);
             } else {
-                refuseEdits(FolderFiles.of(folder, tree.head().schema(), terminal, remedy));
+                refuseEdits(FolderFiles.of(folder, head.schema(), listener, remedy));
             }
         }
         boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files);
@@ -189,7 +195,7 @@ public final class FolderExport {
      * so that the next apply by somebody else would take them for removed.
      */
     private void refuseHiddenParts(String name, Layout layout) {
-        if (!CommitLines.isPartial(state.commit())) {
+        if (!TreeState.isPartial(state.commit())) {
             return;
         }
         try {
@@ -208,7 +214,7 @@ public final class FolderExport {
             Folder.checkName(name);
             return name;
         } catch (ConfigException e) {
-            throw new UsageFault(e.getMessage() + "; give such a one with --name");
+            throw RequestException.malformed(e.getMessage() + "; give such a one with --name");
         }
     }
 
@@ -236,7 +242,7 @@ public final class FolderExport {
         }
         FolderFaults faults = folder.faults();
         Map<String, NodeFile> files = layout.filesOf(names, folder, faults);
-        faults.refuse(folder.folder(), terminal, "; nothing was exported");
+        faults.refuse(folder.folder(), listener, "; nothing was exported");
         return files;
     }
 
@@ -246,7 +252,7 @@ public final class FolderExport {
         try {
             plan = plan(files);
         } catch (ConfigException e) {
-            throw new CommandFault(
+            throw new InputException(
                     folder.folder() + " has files that differ from the tree, perhaps by edits; add " + FORCE
                             + ". Its plan fails: " + e.getMessage(),
                     e);
@@ -263,7 +269,7 @@ public final class FolderExport {
 
     private void refuseEdits(String kind, List<String> places, String remedy) {
         if (!places.isEmpty()) {
-            throw new CommandFault(folder.folder() + " has edits that were not applied, " + kind
+            throw new InputException(folder.folder() + " has edits that were not applied, " + kind
                     + places.stream().limit(EDITS_NAMED_MAX).map(Text::plain).collect(Collectors.joining(", "))
                     + (places.size() > EDITS_NAMED_MAX ? " and more" : "") + "; " + remedy + ", or add " + FORCE);
         }
@@ -285,12 +291,12 @@ public final class FolderExport {
     }
 
     private FolderOutcome plan(FolderFiles files) {
-        return plan(files.folder(), new FileCounter(terminal, "compared")::reach);
+        return plan(files.folder(), listener.steps().apply("compared"));
     }
 
     private FolderOutcome plan(Folder content, IntConsumer progress) {
         WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 1_000, null);
-        return tree.head().plan(content, ApplyOptions.STANDARD, dryRun, progress);
+        return head.plan(content, ApplyOptions.STANDARD, dryRun, progress);
     }
 
     /** Writes the files that are due, and returns the names of all files. */
@@ -299,11 +305,11 @@ public final class FolderExport {
         kept.forEach(file -> names.put(file.path(), file.name()));
         writer.keep(kept);
         Format format = options.format != null ? options.format : usualFormat(names.values());
-        FileCounter counter = new FileCounter(terminal, "of " + due.size() + " written");
+        Runnable counter = listener.counter("of " + due.size() + " written");
         due.forEach((path, content) -> {
             String name = names.computeIfAbsent(path, unused -> writer.newName(path, format));
-            writer.write(name, inStyleOf(name, tree.json().whole(content, Format.ofFile(name)) + "\n"));
-            counter.count();
+            writer.write(name, inStyleOf(name, json.whole(content, Format.ofFile(name)) + "\n"));
+            counter.run();
         });
         return names;
     }

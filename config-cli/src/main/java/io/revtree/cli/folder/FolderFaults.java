@@ -1,8 +1,6 @@
 package io.revtree.cli.folder;
 
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Text;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import java.util.Comparator;
@@ -51,15 +49,13 @@ final class FolderFaults {
         count += others.count - others.first.size();
     }
 
-    /** Prints the errors on stderr and ends the command, if there are any. */
-    synchronized void refuse(String folder, Terminal terminal, String remedy) {
+    /** Reports the errors and throws, if there are any. */
+    synchronized void refuse(String folder, FolderListener listener, String remedy) {
         if (count == 0) {
             return;
         }
-        Output err = new Output(terminal.err());
-        first.forEach(fault -> err.line(Text.plain(fault.toString())));
-        err.flush();
-        throw new CommandFault(folder + " has " + Text.count(count, "error", "errors")
+        listener.errors().accept(first.stream().map(Fault::toString).toList());
+        throw new InputException(folder + " has " + Text.count(count, "error", "errors")
                 + (count > SHOWN_MAX ? ", of which the first " + SHOWN_MAX + " are shown" : "") + remedy);
     }
 }

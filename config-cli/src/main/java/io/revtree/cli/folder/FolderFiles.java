@@ -8,8 +8,7 @@ import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.cli.folder.Layout.NodeFile;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.folder.Folder;
 import io.revtree.service.TreeState;
 import io.revtree.service.value.SourceLocation;
@@ -42,7 +41,7 @@ public final class FolderFiles {
             Layout layout,
             Map<String, NodeFile> files,
             FolderFaults faults,
-            Terminal terminal) {
+            FolderListener listener) {
         this.folder = folder;
         this.manifest = manifest;
         this.layout = layout;
@@ -50,10 +49,10 @@ public final class FolderFiles {
         this.files = files;
         List<NodeFile> all = List.copyOf(files.values());
         @Nullable Message[] parsed = new Message[all.size()];
-        FileCounter counter = new FileCounter(terminal, "of " + all.size() + " checked");
+        Runnable counter = listener.counter("of " + all.size() + " checked");
         IntStream.range(0, parsed.length).parallel().forEach(i -> {
             parsed[i] = parser.parse(all.get(i), faults);
-            counter.count();
+            counter.run();
         });
         for (int i = 0; i < parsed.length; i++) {
             Message node = parsed[i];
@@ -64,8 +63,8 @@ public final class FolderFiles {
     }
 
     /** Reads a folder for a merge into a state. It also refuses a file such as {@code b.txt} in place of the file of an existing node. */
-    public static FolderFiles read(Path folder, TreeState head, Terminal terminal) {
-        FolderFiles read = read(folder, head.schema(), terminal);
+    public static FolderFiles read(Path folder, TreeState head, FolderListener listener) {
+        FolderFiles read = read(folder, head.schema(), listener);
         FolderFaults faults = new FolderFaults();
         for (String name : read.folder.otherFiles(true)) {
             String path = read.layout.nodeOf(name.replaceFirst("\\.\\w+$", ".yaml"));
@@ -73,26 +72,26 @@ public final class FolderFiles {
                 faults.add(read.folder.shown(name), Layout.WRONG_ENDING);
             }
         }
-        faults.refuse(read.folder.folder(), terminal, "");
+        faults.refuse(read.folder.folder(), listener, "");
         return read;
     }
 
     /** Reads a folder from the disk, as {@link #of} reads its texts. */
-    public static FolderFiles read(Path folder, Schema schema, Terminal terminal) {
-        return of(FolderTexts.read(folder, terminal), schema, terminal);
+    public static FolderFiles read(Path folder, Schema schema, FolderListener listener) {
+        return of(FolderTexts.read(folder, listener), schema, listener);
     }
 
     /**
-     * Reads the nodes in the texts of a folder. Progress goes to the terminal.
+     * Reads the nodes in the texts of a folder. Progress goes to the listener.
      *
-     * @throws CommandFault after all errors of all files have been printed on stderr
+     * @throws InputException after all errors of all files have been reported
      */
-    public static FolderFiles of(FolderTexts folder, Schema schema, Terminal terminal) {
-        return of(folder, schema, terminal, "");
+    public static FolderFiles of(FolderTexts folder, Schema schema, FolderListener listener) {
+        return of(folder, schema, listener, "");
     }
 
     /** @param remedy the end of the line that counts the errors */
-    static FolderFiles of(FolderTexts folder, Schema schema, Terminal terminal, String remedy) {
+    static FolderFiles of(FolderTexts folder, Schema schema, FolderListener listener, String remedy) {
         FolderFaults faults = folder.faults();
         String text = folder.texts().get(Manifest.FILE);
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
@@ -106,14 +105,14 @@ public final class FolderFiles {
                         layout,
                         layout.filesOf(folder.texts().keySet(), folder, faults),
                         faults,
-                        terminal);
+                        listener);
             } catch (ConfigException e) {
                 faults.add(folder.shown(Manifest.FILE), String.valueOf(e.getMessage()));
             }
         }
-        faults.refuse(folder.folder(), terminal, remedy);
+        faults.refuse(folder.folder(), listener, remedy);
         if (files == null) {
-            throw new CommandFault(folder.folder() + " has no " + Manifest.FILE);
+            throw new InputException(folder.folder() + " has no " + Manifest.FILE);
         }
         return files;
     }

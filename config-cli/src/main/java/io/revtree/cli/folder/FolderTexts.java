@@ -2,8 +2,7 @@ package io.revtree.cli.folder;
 
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Text;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.internal.proto.json.InvalidJsonException;
@@ -52,16 +51,16 @@ public final class FolderTexts {
         return given;
     }
 
-    /** Reads a folder, which must have a manifest. Progress goes to the terminal. */
-    public static FolderTexts read(Path folder, Terminal terminal) {
+    /** Reads a folder, which must have a manifest. Progress goes to the listener. */
+    public static FolderTexts read(Path folder, FolderListener listener) {
         if (!Files.exists(folder.resolve(Manifest.FILE), LinkOption.NOFOLLOW_LINKS)) {
             refusePart(folder);
-            throw new CommandFault(
+            throw new InputException(
                     (Files.isDirectory(folder) ? folder + " has no " + Manifest.FILE : folder + " is not a folder")
                             + "; revtree export --dir " + (Files.isRegularFile(folder) ? "DIR" : folder)
                             + " --split PATTERN writes one");
         }
-        return readAny(folder, terminal);
+        return readAny(folder, listener);
     }
 
     /** Refuses a file or a directory within a folder, and names that folder. */
@@ -72,22 +71,22 @@ public final class FolderTexts {
                                 ? above
                                 : Path.of("").toAbsolutePath().relativize(above))
                         .toString();
-                throw new CommandFault(part + " is only a part of a folder; name " + (whole.isEmpty() ? "." : whole)
+                throw new InputException(part + " is only a part of a folder; name " + (whole.isEmpty() ? "." : whole)
                         + ", which has " + Manifest.FILE);
             }
         }
     }
 
     /** Reads a directory, which need not be a folder of Revtree yet, or exist. */
-    static FolderTexts readAny(Path folder, Terminal terminal) {
+    static FolderTexts readAny(Path folder, FolderListener listener) {
         FolderTexts read = new FolderTexts(folder.toString());
         if (Files.exists(folder)) {
-            read.readDirectory(folder, "", new FileCounter(terminal, "read"));
+            read.readDirectory(folder, "", listener.counter("read"));
         }
         return read;
     }
 
-    private void readDirectory(Path directory, String prefix, FileCounter counter) {
+    private void readDirectory(Path directory, String prefix, Runnable counter) {
         List<Path> listed = new ArrayList<>();
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
             stream.forEach(listed::add);
@@ -109,7 +108,7 @@ public final class FolderTexts {
                     readDirectory(entry, name + "/", counter);
                 } else if (isNode && kind.isRegularFile()) {
                     readFile(entry, name);
-                    counter.count();
+                    counter.run();
                 } else if (isNode || Files.isDirectory(entry) || (kind.isSymbolicLink() && !Files.exists(entry))) {
                     // A link in a pull request could lead a pipeline to any file of its machine.
                     faults.add(shown(name), "links and special files are not followed; put the content itself here");

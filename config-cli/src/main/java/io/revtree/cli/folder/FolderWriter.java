@@ -3,7 +3,7 @@ package io.revtree.cli.folder;
 import io.revtree.ConfigPath;
 import io.revtree.cli.folder.Layout.NodeFile;
 import io.revtree.cli.format.Format;
-import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -131,11 +131,11 @@ final class FolderWriter {
         return name.substring(0, Math.max(0, name.lastIndexOf('/')));
     }
 
-    private CommandFault failed(String name, String done, IOException e) {
+    private InputException failed(String name, String done, IOException e) {
         String reason = e instanceof AccessDeniedException
                 ? "permission denied"
                 : e instanceof FileAlreadyExistsException ? e.getMessage() + " is in the way" : e.getMessage();
-        return new CommandFault(
+        return new InputException(
                 folder.shown(name) + " cannot be " + done + ": " + reason + "; mend that, and export again", e);
     }
 }

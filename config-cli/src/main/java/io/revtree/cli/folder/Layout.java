@@ -5,7 +5,7 @@ import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
-import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.KeyShape;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class Layout {
                             folder.shown(name),
                             folder.shown(other.name()) + " is the file of " + file.path() + " too; remove one of them");
                 }
-            } catch (CommandFault e) {
+            } catch (InputException e) {
                 faults.add(folder.shown(name), String.valueOf(e.getMessage()));
             }
         }
@@ -93,7 +93,7 @@ final class Layout {
             return level != null
                     && Stream.concat(Stream.ofNullable(level.others), level.named.values().stream())
                             .anyMatch(below -> below.isFile);
-        } catch (CommandFault e) {
+        } catch (InputException e) {
             return false;
         }
     }
@@ -108,7 +108,7 @@ final class Layout {
     String nodeOf(String name) {
         try {
             return name.equals(Manifest.FILE) ? null : file(name).path().toString();
-        } catch (CommandFault e) {
+        } catch (InputException e) {
             return null;
         }
     }
@@ -128,13 +128,13 @@ final class Layout {
         return level;
     }
 
-    /** Returns the node of a file, or throws a {@link CommandFault} that says why it has none. */
+    /** Returns the node of a file, or throws a {@link InputException} that says why it has none. */
     private NodeFile file(String name) {
         String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");
         List<String> segments = new ArrayList<>();
         Level level = stem.equals(FileNames.ROOT) ? root : levelOf(stem, segments, name.substring(stem.length()));
         if (level == null || !level.isFile) {
-            throw new CommandFault("the file matches no pattern of " + Manifest.FILE + " ("
+            throw new InputException("the file matches no pattern of " + Manifest.FILE + " ("
                     + String.join(", ", patterns.patterns()) + "); move it, or add a pattern");
         }
         return new NodeFile(name, ConfigPath.parse("/" + String.join("/", segments)), level);
@@ -144,7 +144,7 @@ final class Layout {
         boolean isShortened = FileNames.isShortened(name);
         String segment = isShortened ? longKeys.get(name) : FileNames.segmentOf(name);
         if (segment == null) {
-            throw new CommandFault(
+            throw new InputException(
                     isShortened
                             ? "the name stands for a long key that long_keys in " + Manifest.FILE
                                     + " lacks; restore it there"
@@ -160,7 +160,7 @@ final class Layout {
             String remedy = meant == null
                     ? "a key is " + shape.expected()
                     : "rename it to " + FileNames.of(shape.format(meant)).get(0) + ending;
-            throw new CommandFault("the name '" + name + "' is not a key of " + above.field.name() + "; " + remedy);
+            throw new InputException("the name '" + name + "' is not a key of " + above.field.name() + "; " + remedy);
         }
         return shape.format(key);
     }

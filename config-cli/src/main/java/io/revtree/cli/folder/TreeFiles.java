@@ -3,7 +3,6 @@ package io.revtree.cli.folder;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.TreeState;
 import java.util.LinkedHashMap;
@@ -20,18 +19,18 @@ final class TreeFiles {
 
     private final TreeState state;
     private final Layout layout;
-    private final FileCounter counter;
+    private final Runnable counter;
     private final Map<ConfigPath, Message> files = new LinkedHashMap<>();
 
-    private TreeFiles(TreeState state, Layout layout, Terminal terminal) {
+    private TreeFiles(TreeState state, Layout layout, FolderListener listener) {
         this.state = state;
         this.layout = layout;
-        this.counter = new FileCounter(terminal, "read from the tree");
+        this.counter = listener.counter("read from the tree");
     }
 
     /** Returns the message of each file by the path of its node. */
-    static Map<ConfigPath, Message> read(TreeState state, Layout layout, Terminal terminal) {
-        TreeFiles reader = new TreeFiles(state, layout, terminal);
+    static Map<ConfigPath, Message> read(TreeState state, Layout layout, FolderListener listener) {
+        TreeFiles reader = new TreeFiles(state, layout, listener);
         reader.fetch(layout.root, ConfigPath.ROOT);
         return reader.files;
     }
@@ -75,7 +74,7 @@ final class TreeFiles {
     private void add(Level level, ConfigPath path, Message node) {
         if (level.isFile) {
             files.put(path, level.named.isEmpty() ? node : layout.patterns.content(path.toString(), node));
-            counter.count();
+            counter.run();
         }
         level.named.forEach((name, below) -> {
             int number = Objects.requireNonNull(below.field).number();

@@ -4,6 +4,7 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.cli.terminal.Style;
 import io.revtree.cli.terminal.Text;
+import io.revtree.service.TreeState;
 
 /** Formats a commit as one line, whose columns are separated by tabs. */
 public final class CommitLines {
@@ -25,11 +26,6 @@ public final class CommitLines {
         return id.toString().substring(0, SHORT_DIGITS);
     }
 
-    /** Returns whether a server has sent a commit to a reader of a part of the tree, who gets no hash of the content. */
-    public static boolean isPartial(Commit commit) {
-        return commit.equals(commit.withoutRevision(commit.message()));
-    }
-
     /** Returns whether the reader may see nothing of a commit's change, and so neither its author nor its time. */
     public static boolean isHidden(Commit commit) {
         return commit.equals(commit.withPlaceOnly());
@@ -45,7 +41,7 @@ public final class CommitLines {
         return String.join(
                 "\t",
                 style.id(commit.id().toString()),
-                isPartial(commit) ? HIDDEN : commit.revision().toString(),
+                TreeState.isPartial(commit) ? HIDDEN : commit.revision().toString(),
                 rest(commit, style));
     }
 

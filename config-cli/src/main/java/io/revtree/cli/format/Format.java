@@ -3,8 +3,6 @@ package io.revtree.cli.format;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.yaml.YamlText;
 import java.util.Locale;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /** The syntax in which commands read and print nodes: JSON or YAML. */
 public enum Format {
@@ -26,17 +24,5 @@ public enum Format {
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Reads the value of an option. */
-    public static final class Converter implements ITypeConverter<Format> {
-        @Override
-        public Format convert(String text) {
-            return switch (text.toLowerCase(Locale.ROOT)) {
-                case "json" -> JSON;
-                case "yaml", "yml" -> YAML;
-                default -> throw new TypeConversionException("'" + text + "' is neither json nor yaml");
-            };
-        }
     }
 }

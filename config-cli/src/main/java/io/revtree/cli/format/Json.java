@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -68,13 +68,13 @@ public final class Json {
      * Reads a message.
      *
      * @param name the name of the source, for error messages
-     * @throws CommandFault if the text is not JSON of this type; its message names the line and the field
+     * @throws InputException if the text is not JSON of this type; its message names the line and the field
      */
     public Message parse(JsonSource text, Descriptor type, String name) {
         try {
             return codec.read(text, type);
         } catch (InvalidJsonException e) {
-            throw new CommandFault(name + ", " + e.getMessage(), e);
+            throw new InputException(name + ", " + e.getMessage(), e);
         }
     }
 
@@ -83,7 +83,7 @@ public final class Json {
         try {
             return codec.readWhole(text, type);
         } catch (InvalidJsonException e) {
-            throw new CommandFault(name + ", " + e.getMessage(), e);
+            throw new InputException(name + ", " + e.getMessage(), e);
         }
     }
 

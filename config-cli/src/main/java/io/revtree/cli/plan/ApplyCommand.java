@@ -9,6 +9,7 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.FolderFiles;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
 import io.revtree.cli.write.CommitCommand;
 import io.revtree.folder.ApplyOptions;
@@ -65,7 +66,7 @@ public final class ApplyCommand extends CommitCommand {
     private void applyFolder(Output out) {
         WriteOptions options = options(null, Choices.of(merge.take(), null), false);
         try (TreeConnection tree = open()) {
-            FolderFiles read = FolderFiles.read(source, tree.head(), terminal());
+            FolderFiles read = FolderFiles.read(source, tree.head(), ProgressPrinter.ofFolders(terminal()));
             files = read;
             Application application = new Application(read.folder(), merge.how());
             commit(tree, out, () -> explained(application.run(tree, options, terminal())));

@@ -7,6 +7,7 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.FolderFiles;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.Folder;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
@@ -86,7 +87,7 @@ public final class PlanCommand extends ServiceCommand {
         List<String> take = merge.take();
         WriteOptions dryRun = new WriteOptions(null, true, null, Choices.of(take, null), Integer.MAX_VALUE, null);
         try (TreeConnection tree = openToRead()) {
-            FolderFiles files = FolderFiles.read(directory, tree.head(), terminal());
+            FolderFiles files = FolderFiles.read(directory, tree.head(), ProgressPrinter.ofFolders(terminal()));
             Folder folder = files.folder();
             FolderOutcome planned = new Application(folder, merge.how()).plan(tree, dryRun, terminal());
             Outcome outcome = planned.outcome();

@@ -4,8 +4,10 @@ import io.revtree.ConfigException;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.folder.FolderExport;
 import io.revtree.cli.format.Format;
+import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
@@ -43,7 +45,7 @@ public final class ExportCommand extends RevealingCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            converter = Format.Converter.class,
+            converter = FormatConverter.class,
             description = "json or yaml; by default json, and for new files of --dir that of the others, or yaml.")
     private @Nullable Format format;
 
@@ -101,10 +103,11 @@ public final class ExportCommand extends RevealingCommand {
             result = FolderExport.run(
                     folder,
                     new FolderExport.Options(name, patterns, format, isForced),
-                    tree,
+                    tree.head(),
+                    tree.json(),
                     state,
                     (named, split, previous) -> keep(named, commit, split, previous),
-                    terminal());
+                    ProgressPrinter.ofFolders(terminal()));
         }
         landed("the folder is written");
         out.line(Text.count(result.written(), "file", "files") + " written, " + result.removed() + " removed, "

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.protobuf.Message;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
+import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -40,7 +41,7 @@ public final class GetCommand extends RevealingCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            converter = Format.Converter.class,
+            converter = FormatConverter.class,
             description = "json or yaml; by default json.")
     private @Nullable Format given;
 

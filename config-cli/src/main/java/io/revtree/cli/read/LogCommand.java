@@ -80,7 +80,7 @@ public final class LogCommand extends ReadCommand {
                 .withMessage(message);
         // A reader of a part of the tree also has gaps where commits are hidden.
         boolean showsGaps =
-                !CommitLines.isPartial(state.commit()) && path == null && authors.isEmpty() && message == null;
+                !TreeState.isPartial(state.commit()) && path == null && authors.isEmpty() && message == null;
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
         long next = -1; // expected sequence number if no commit was pruned; -1 if unknown

@@ -1,5 +1,6 @@
 package io.revtree.cli.terminal;
 
+import io.revtree.cli.folder.FolderListener;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -25,5 +26,17 @@ public final class ProgressPrinter<P> implements Consumer<P> {
             err.line("revtree: " + text.apply(progress));
             err.flush();
         }
+    }
+
+    /** Returns the listener that prints the progress of work on a folder, and the errors of its files. */
+    public static FolderListener ofFolders(Terminal terminal) {
+        return new FolderListener(
+                done -> new ProgressPrinter<Integer>(terminal, count -> Text.count(count, "file", "files") + " " + done)
+                        ::accept,
+                errors -> {
+                    Output err = new Output(terminal.err());
+                    errors.forEach(error -> err.line(Text.plain(error)));
+                    err.flush();
+                });
     }
 }

@@ -3,11 +3,8 @@ package io.revtree.cli.terminal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
-/** Phrases that several messages of the command line share, and forms that several options have. */
+/** Phrases that several messages share. */
 public final class Text {
-
-    /** The ages up to which commits can be kept. */
-    public static final String AGES = "from 0s to a thousand years";
 
     private Text() {}
 

@@ -29,7 +29,7 @@ public final class TextInput {
         try (InputStream content = Files.newInputStream(Path.of(file))) {
             return read(content, file);
         } catch (IOException e) {
-            throw new CommandFault(file + " cannot be read: " + Text.reason(e), e);
+            throw new InputException(file + " cannot be read: " + Text.reason(e), e);
         }
     }
 
@@ -49,14 +49,14 @@ public final class TextInput {
         try {
             byte[] bytes = stream.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
-                throw new CommandFault(
+                throw new InputException(
                         name + " is over " + (BYTES_MAX >> 20) + " MiB; import it in parts, each with --at-path");
             }
             return decoded(bytes);
         } catch (InvalidJsonException e) {
-            throw new CommandFault(name + ", " + e.getMessage(), e);
+            throw new InputException(name + ", " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new CommandFault(name + " cannot be read: " + Text.reason(e), e);
+            throw new InputException(name + " cannot be read: " + Text.reason(e), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.revtree.cli.write;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
+import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.request.Edit;
@@ -43,7 +44,7 @@ abstract class FieldsCommand extends WriteCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            converter = Format.Converter.class,
+            converter = FormatConverter.class,
             description = "The format of stdin: json or yaml; by default json.")
     private Format format = Format.JSON;
 

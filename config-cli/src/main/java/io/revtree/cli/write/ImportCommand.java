@@ -3,6 +3,7 @@ package io.revtree.cli.write;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.Format;
+import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.TextInput;
 import io.revtree.service.request.Choices;
@@ -45,7 +46,7 @@ public final class ImportCommand extends CommitCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            converter = Format.Converter.class,
+            converter = FormatConverter.class,
             description = "json or yaml; by default yaml for a FILE that ends in .yaml or .yml, and json for others.")
     private @Nullable Format format;
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Schema;
-import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -62,7 +63,7 @@ class FolderFilesTest {
     }
 
     private FolderFiles read() {
-        return FolderFiles.read(folder, SCHEMA, terminal());
+        return FolderFiles.read(folder, SCHEMA, ProgressPrinter.ofFolders(terminal()));
     }
 
     private List<String> nodes() {
@@ -82,7 +83,7 @@ class FolderFilesTest {
 
     private void assertErrors(String... beginnings) {
         assertThatThrownBy(this::read)
-                .isInstanceOf(CommandFault.class)
+                .isInstanceOf(InputException.class)
                 .hasMessageStartingWith(folder + " has " + beginnings.length + " error");
         assertThat(printed())
                 .zipSatisfy(
@@ -176,7 +177,7 @@ class FolderFilesTest {
         for (String slip :
                 List.of("snmp_community: *hunter2", "snmp_community: [hunter2]", "snmp_comunity hunter2: x")) {
             write("root.yaml", "devices:\n- " + slip);
-            assertThatThrownBy(this::read).isInstanceOf(CommandFault.class);
+            assertThatThrownBy(this::read).isInstanceOf(InputException.class);
             assertThat(printed())
                     .singleElement()
                     .asString()
@@ -203,7 +204,8 @@ class FolderFilesTest {
         for (int i = 0; i < 1_002; i++) {
             texts.put("\u001b[2J" + i + ".yaml", "{}");
         }
-        assertThatThrownBy(() -> FolderFiles.of(FolderTexts.of("f", texts), SCHEMA, terminal()))
+        assertThatThrownBy(
+                        () -> FolderFiles.of(FolderTexts.of("f", texts), SCHEMA, ProgressPrinter.ofFolders(terminal())))
                 .hasMessage("f has 1002 errors, of which the first 1000 are shown");
         assertThat(printed()).hasSize(1_000).noneMatch(line -> line.contains("\u001b"));
     }

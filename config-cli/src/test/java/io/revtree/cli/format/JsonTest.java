@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.SourceContext;
 import com.google.protobuf.Type;
 import com.google.protobuf.UnknownFieldSet;
-import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.InputException;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Match;
@@ -53,7 +53,7 @@ class JsonTest {
                 }
                 """;
         assertThatThrownBy(() -> json.parse(Format.JSON.source(text), Network.getDescriptor(), "net.json"))
-                .isInstanceOf(CommandFault.class)
+                .isInstanceOf(InputException.class)
                 .hasMessageStartingWith("net.json, line 6, $.devices[1].ports[0].colour of access.Network: ")
                 .hasMessageContaining("colour");
     }
@@ -117,7 +117,7 @@ class JsonTest {
             try {
                 assertThat(json.parse(Format.JSON.source(damaged.toString()), Network.getDescriptor(), "x"))
                         .isNotNull();
-            } catch (CommandFault e) {
+            } catch (InputException e) {
                 assertThat(e).hasMessageStartingWith("x");
             } catch (RuntimeException | Error e) {
                 throw new AssertionError("seed " + seed + ": " + damaged, e);
@@ -128,7 +128,7 @@ class JsonTest {
     private void assertRefused(String text, String why) {
         assertThatThrownBy(() -> json.parse(Format.JSON.source(text), Network.getDescriptor(), "x.json"))
                 .as(text.substring(0, Math.min(text.length(), 80)))
-                .isInstanceOf(CommandFault.class)
+                .isInstanceOf(InputException.class)
                 .hasMessageContaining(why);
     }
 

@@ -30,6 +30,7 @@ import io.revtree.cli.proto.SchemaFolder;
 import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Text;
 import io.revtree.folder.FolderStatus;
 import io.revtree.folder.Folders;
@@ -210,7 +211,8 @@ public final class SchemaCommand extends ServiceCommand {
     }
 
     private void printJsonSchema(FileSchemas schemas, String pattern, Output out) {
-        String text = folder == null ? schemas.of(pattern) : schemas.write(folder, terminal());
+        String text =
+                folder == null ? schemas.of(pattern) : schemas.write(folder, ProgressPrinter.ofFolders(terminal()));
         if (output == null) {
             text.lines().forEach(out::line);
         } else {
