@@ -3,7 +3,7 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-import io.revtree.cli.terminal.TextInput;
+import io.revtree.service.text.TextInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

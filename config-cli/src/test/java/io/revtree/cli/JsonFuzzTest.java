@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.Message;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.Json;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 

@@ -25,7 +25,6 @@ class PackageOrderTest {
             CLI + ".credentials",
             CLI + ".command",
             CLI + ".login",
-            CLI + ".folder",
             CLI + ".confirm",
             CLI + ".read",
             CLI + ".write",

@@ -2,7 +2,7 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.cli.terminal.TextInput;
+import io.revtree.service.text.TextInput;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.revtree.cli.format.Json;
+import io.revtree.service.text.Json;
 import java.util.Base64;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package io.revtree.leaks;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Schema;
-import io.revtree.cli.format.Format;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
+import io.revtree.service.text.Format;
 import io.revtree.service.value.Assignments;
 import io.revtree.service.value.NodeValues;
 import java.util.List;

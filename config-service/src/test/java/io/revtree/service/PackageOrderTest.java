@@ -30,6 +30,8 @@ class PackageOrderTest {
             "io.revtree.service.summary",
             "io.revtree.service.json",
             "io.revtree.service.client",
+            "io.revtree.service.text",
+            "io.revtree.service.folder",
             FILTER,
             REVIEW,
             ROOT);

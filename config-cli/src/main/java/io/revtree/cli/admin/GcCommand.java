@@ -7,7 +7,7 @@ import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

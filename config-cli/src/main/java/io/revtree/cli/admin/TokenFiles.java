@@ -2,8 +2,8 @@ package io.revtree.cli.admin;
 
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.cli.terminal.Text;
 import io.revtree.server.TokenFile;
+import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

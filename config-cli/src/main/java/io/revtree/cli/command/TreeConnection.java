@@ -1,11 +1,11 @@
 package io.revtree.cli.command;
 
-import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.proto.value.ChangeLines;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.service.text.Json;
 import org.jspecify.annotations.Nullable;
 
 /** A tree that is open for one command: its service, whether in this process or at a server, and the branch to work on. */

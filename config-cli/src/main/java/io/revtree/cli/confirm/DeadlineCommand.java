@@ -6,7 +6,7 @@ import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.store.StoreException;

@@ -1,11 +1,11 @@
 package io.revtree.cli.credentials;
 
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.cli.terminal.TextInput;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.service.client.Credentials;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.TextInput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;

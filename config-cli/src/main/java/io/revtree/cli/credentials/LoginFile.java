@@ -6,7 +6,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;

@@ -5,7 +5,7 @@ import static io.revtree.cli.demo.DemoStory.ORIGINAL;
 
 import com.google.gson.JsonParser;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.TextInput;
+import io.revtree.service.text.TextInput;
 import java.io.InputStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

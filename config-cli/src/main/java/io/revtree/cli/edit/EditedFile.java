@@ -1,11 +1,11 @@
 package io.revtree.cli.edit;
 
 import io.revtree.Violation;
-import io.revtree.cli.format.Format;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.InputException;
-import io.revtree.cli.terminal.TextInput;
 import io.revtree.internal.proto.json.TextPosition;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import java.io.IOException;
 import java.io.InputStream;

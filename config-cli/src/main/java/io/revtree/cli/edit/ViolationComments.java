@@ -1,8 +1,8 @@
 package io.revtree.cli.edit;
 
 import io.revtree.Violation;
-import io.revtree.cli.terminal.Text;
 import io.revtree.internal.proto.json.TextPosition;
+import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
 import java.util.Comparator;
 import java.util.HashMap;

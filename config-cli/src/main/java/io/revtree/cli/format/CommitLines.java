@@ -3,8 +3,8 @@ package io.revtree.cli.format;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.cli.terminal.Style;
-import io.revtree.cli.terminal.Text;
 import io.revtree.service.TreeState;
+import io.revtree.service.text.Text;
 
 /** Formats a commit as one line, whose columns are separated by tabs. */
 public final class CommitLines {

@@ -1,7 +1,7 @@
 package io.revtree.cli.format;
 
 import io.revtree.cli.terminal.Style;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import java.time.temporal.ChronoUnit;

@@ -1,5 +1,6 @@
 package io.revtree.cli.format;
 
+import io.revtree.service.text.Format;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -2,9 +2,9 @@ package io.revtree.cli.format;
 
 import io.revtree.CommitId;
 import io.revtree.cli.terminal.Style;
-import io.revtree.cli.terminal.Text;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
+import io.revtree.service.text.Text;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 

@@ -2,7 +2,7 @@ package io.revtree.cli.format;
 
 import io.revtree.SchemaChange;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import java.util.List;
 
 /** Printer of the changes of a schema, which stand before those of nodes. */

@@ -1,9 +1,9 @@
 package io.revtree.cli.format;
 
-import io.revtree.cli.terminal.Text;
 import io.revtree.service.summary.ChangeGroup;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.TargetChanges;
+import io.revtree.service.text.Text;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

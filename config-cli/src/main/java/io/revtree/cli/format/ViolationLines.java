@@ -3,8 +3,8 @@ package io.revtree.cli.format;
 import io.revtree.RuleViolationException;
 import io.revtree.Violation;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
 import io.revtree.internal.proto.value.ShortSecrets;
+import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.revtree.cli.plan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.revtree.cli.proto;
 
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -5,10 +5,10 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.PrivateOutput;
-import io.revtree.cli.terminal.Text;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
 import io.revtree.service.Unrevealed;
+import io.revtree.service.text.Text;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

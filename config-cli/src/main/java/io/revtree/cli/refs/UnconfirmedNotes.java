@@ -2,10 +2,10 @@ package io.revtree.cli.refs;
 
 import io.revtree.Commit;
 import io.revtree.cli.format.CommitLines;
-import io.revtree.cli.terminal.Text;
 import io.revtree.internal.commit.refs.UnconfirmedTags;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefKind;
+import io.revtree.service.text.Text;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package io.revtree.cli.status;
 
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 

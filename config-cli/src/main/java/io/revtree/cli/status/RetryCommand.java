@@ -2,7 +2,7 @@ package io.revtree.cli.status;
 
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import org.jspecify.annotations.Nullable;

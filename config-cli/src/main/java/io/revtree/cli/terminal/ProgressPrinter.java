@@ -1,6 +1,7 @@
 package io.revtree.cli.terminal;
 
-import io.revtree.cli.folder.FolderListener;
+import io.revtree.service.folder.FolderListener;
+import io.revtree.service.text.Text;
 import java.util.function.Consumer;
 import java.util.function.Function;
 

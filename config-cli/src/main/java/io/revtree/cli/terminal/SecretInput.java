@@ -1,5 +1,6 @@
 package io.revtree.cli.terminal;
 
+import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.io.InputStream;
 

@@ -2,12 +2,12 @@ package io.revtree.cli.write;
 
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.format.Format;
 import io.revtree.cli.format.FormatConverter;
-import io.revtree.cli.terminal.TextInput;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;

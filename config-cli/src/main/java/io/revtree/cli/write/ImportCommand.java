@@ -2,11 +2,11 @@ package io.revtree.cli.write;
 
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.format.Format;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.TextInput;
 import io.revtree.service.request.Choices;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

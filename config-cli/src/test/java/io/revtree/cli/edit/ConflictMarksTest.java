@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Struct;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

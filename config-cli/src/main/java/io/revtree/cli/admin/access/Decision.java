@@ -2,7 +2,6 @@ package io.revtree.cli.admin.access;
 
 import io.revtree.ConfigRoot;
 import io.revtree.Region.Extent;
-import io.revtree.cli.terminal.Text;
 import io.revtree.server.policy.AccessRules;
 import io.revtree.server.policy.AccessRules.Protect;
 import io.revtree.server.policy.AccessRules.Rule;
@@ -14,6 +13,7 @@ import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.access.Protection;
+import io.revtree.service.text.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

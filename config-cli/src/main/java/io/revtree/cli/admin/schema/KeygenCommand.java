@@ -3,7 +3,7 @@ package io.revtree.cli.admin.schema;
 import io.revtree.Keyring;
 import io.revtree.cli.command.Subcommand;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import io.revtree.service.value.Arguments;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

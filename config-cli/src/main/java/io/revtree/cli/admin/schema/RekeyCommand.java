@@ -14,7 +14,7 @@ import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.cli.terminal.Text;
+import io.revtree.service.text.Text;
 import io.revtree.spi.SecretCipher;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;

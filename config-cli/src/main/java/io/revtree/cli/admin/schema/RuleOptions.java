@@ -1,9 +1,9 @@
 package io.revtree.cli.admin.schema;
 
 import io.revtree.Schema;
-import io.revtree.cli.terminal.Text;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.proto.schema.OwnerOptions;
+import io.revtree.service.text.Text;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.revtree.cli.admin.schema;
 
 import io.revtree.Keyring;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.Text;
-import io.revtree.cli.terminal.TextInput;
+import io.revtree.service.text.Text;
+import io.revtree.service.text.TextInput;
 import io.revtree.spi.SecretCipher;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

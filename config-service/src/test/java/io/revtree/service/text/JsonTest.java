@@ -1,4 +1,4 @@
-package io.revtree.cli.format;
+package io.revtree.service.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,6 @@ import com.google.protobuf.Message;
 import com.google.protobuf.SourceContext;
 import com.google.protobuf.Type;
 import com.google.protobuf.UnknownFieldSet;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Match;

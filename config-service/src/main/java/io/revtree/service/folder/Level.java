@@ -1,4 +1,4 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;

@@ -1,13 +1,13 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.KeyShape;
+import io.revtree.service.text.InputException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

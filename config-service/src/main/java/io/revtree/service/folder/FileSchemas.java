@@ -1,13 +1,13 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
-import io.revtree.cli.terminal.InputException;
-import io.revtree.cli.terminal.Text;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.Text;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
-import io.revtree.cli.terminal.InputException;
-import io.revtree.cli.terminal.Text;
-import io.revtree.cli.terminal.TextInput;
 import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.Text;
+import io.revtree.service.text.TextInput;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

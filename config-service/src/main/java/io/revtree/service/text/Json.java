@@ -1,10 +1,9 @@
-package io.revtree.cli.format;
+package io.revtree.service.text;
 
 import com.google.gson.JsonElement;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;

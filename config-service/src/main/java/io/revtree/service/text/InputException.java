@@ -1,4 +1,4 @@
-package io.revtree.cli.terminal;
+package io.revtree.service.text;
 
 /** Thrown when a file, a folder or a text of the user cannot be used. The message names it, the problem and the remedy. */
 public final class InputException extends RuntimeException {

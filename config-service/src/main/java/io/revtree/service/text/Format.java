@@ -1,4 +1,4 @@
-package io.revtree.cli.format;
+package io.revtree.service.text;
 
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.yaml.YamlText;

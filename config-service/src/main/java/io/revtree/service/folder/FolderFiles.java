@@ -1,4 +1,4 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
@@ -7,10 +7,10 @@ import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
-import io.revtree.cli.folder.Layout.NodeFile;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.folder.Folder;
 import io.revtree.service.TreeState;
+import io.revtree.service.folder.Layout.NodeFile;
+import io.revtree.service.text.InputException;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.nio.file.Path;

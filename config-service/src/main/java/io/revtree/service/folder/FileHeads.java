@@ -1,9 +1,9 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.revtree.cli.format.Format;
 import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.service.text.Format;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 

@@ -1,4 +1,4 @@
-package io.revtree.cli.terminal;
+package io.revtree.service.text;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

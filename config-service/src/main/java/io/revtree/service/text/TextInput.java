@@ -1,4 +1,4 @@
-package io.revtree.cli.terminal;
+package io.revtree.service.text;
 
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.TextPosition;

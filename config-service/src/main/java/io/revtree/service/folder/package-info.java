@@ -3,6 +3,6 @@
  * the tree is not here, but in core.
  */
 @NullMarked
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,14 +1,16 @@
-package io.revtree.cli.folder;
+package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Schema;
-import io.revtree.cli.terminal.InputException;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.folder.FolderFiles;
+import io.revtree.service.folder.FolderTexts;
+import io.revtree.service.text.InputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

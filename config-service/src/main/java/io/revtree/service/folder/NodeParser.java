@@ -1,4 +1,4 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -11,10 +11,6 @@ import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.Violation;
-import io.revtree.cli.folder.Layout.NodeFile;
-import io.revtree.cli.format.ChildKeys;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.format.Json;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
@@ -22,6 +18,10 @@ import io.revtree.internal.proto.json.ValuePositions;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ShortSecrets;
+import io.revtree.service.folder.Layout.NodeFile;
+import io.revtree.service.text.ChildKeys;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.Json;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.SourceLocation;

@@ -1,8 +1,8 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
-import io.revtree.cli.terminal.InputException;
-import io.revtree.cli.terminal.Text;
 import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.Text;
 import java.util.Comparator;
 import java.util.TreeSet;
 

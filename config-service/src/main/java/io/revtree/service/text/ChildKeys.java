@@ -1,4 +1,4 @@
-package io.revtree.cli.format;
+package io.revtree.service.text;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;

@@ -1,4 +1,4 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;

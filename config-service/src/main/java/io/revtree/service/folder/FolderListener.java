@@ -1,4 +1,4 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,14 +1,14 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.revtree.InvalidNameException;
-import io.revtree.cli.format.Json;
 import io.revtree.folder.Folder;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
+import io.revtree.service.text.Json;
 import io.revtree.service.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
-package io.revtree.cli.folder;
+package io.revtree.service.folder;
 
 import io.revtree.ConfigPath;
-import io.revtree.cli.folder.Layout.NodeFile;
-import io.revtree.cli.format.Format;
-import io.revtree.cli.terminal.InputException;
+import io.revtree.service.folder.Layout.NodeFile;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.InputException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
