@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,38 +25,40 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitOptions {
 
-    private static final CommitOptions STANDARD =
-            new CommitOptions(null, null, false, null, Leniency.NONE, List.of(), null, null);
+    private static final CommitOptions STANDARD = new CommitOptions(new Values());
 
-    private final @Nullable String author;
-    private final @Nullable String message;
-    private final boolean strict;
-    private final @Nullable ChangeId expected;
-    private final Leniency leniency;
+    /** Never changed. The final field publishes the values safely to other threads. */
+    private final Values values;
 
-    /** The keyring is used for the nodes that are in all of these sets. */
-    private final List<NodeSet> keyLimits;
+    private static final class Values {
+        private @Nullable String author;
+        private @Nullable String message;
+        private boolean strict;
+        private @Nullable ChangeId expected;
+        private Leniency leniency = Leniency.NONE;
+        private @Nullable Deadline deadline;
+        private @Nullable Guard guard;
 
-    private final @Nullable Deadline deadline;
-    private final @Nullable Guard guard;
+        /** The keyring is used for the nodes that are in all of these sets. */
+        private List<NodeSet> keyLimits = List.of();
+    }
 
-    private CommitOptions(
-            @Nullable String author,
-            @Nullable String message,
-            boolean strict,
-            @Nullable ChangeId expected,
-            Leniency leniency,
-            List<NodeSet> keyLimits,
-            @Nullable Deadline deadline,
-            @Nullable Guard guard) {
-        this.guard = guard;
-        this.deadline = deadline;
-        this.keyLimits = keyLimits;
-        this.leniency = leniency;
-        this.strict = strict;
-        this.author = author;
-        this.message = message;
-        this.expected = expected;
+    private CommitOptions(Values values) {
+        this.values = values;
+    }
+
+    private CommitOptions with(Consumer<Values> change) {
+        Values copy = new Values();
+        copy.author = values.author;
+        copy.message = values.message;
+        copy.strict = values.strict;
+        copy.expected = values.expected;
+        copy.leniency = values.leniency;
+        copy.deadline = values.deadline;
+        copy.guard = values.guard;
+        copy.keyLimits = values.keyLimits;
+        change.accept(copy);
+        return new CommitOptions(copy);
     }
 
     /**
@@ -75,8 +78,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the name is too long
      */
     public CommitOptions author(String name) {
-        return new CommitOptions(
-                CommitInfo.checkAuthor(name), message, strict, expected, leniency, keyLimits, deadline, guard);
+        return with(copy -> copy.author = CommitInfo.checkAuthor(name));
     }
 
     /**
@@ -87,8 +89,7 @@ public final class CommitOptions {
      * @throws LimitExceededException if the text is too long
      */
     public CommitOptions message(String text) {
-        return new CommitOptions(
-                author, CommitInfo.checkMessage(text), strict, expected, leniency, keyLimits, deadline, guard);
+        return with(copy -> copy.message = CommitInfo.checkMessage(text));
     }
 
     /**
@@ -98,7 +99,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions strict() {
-        return new CommitOptions(author, message, true, expected, leniency, keyLimits, deadline, guard);
+        return with(copy -> copy.strict = true);
     }
 
     /**
@@ -109,15 +110,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions expect(ChangeId change) {
-        return new CommitOptions(
-                author,
-                message,
-                strict,
-                Objects.requireNonNull(change, ChangeId.ABSENT),
-                leniency,
-                keyLimits,
-                deadline,
-                guard);
+        return with(copy -> copy.expected = Objects.requireNonNull(change, ChangeId.ABSENT));
     }
 
     /**
@@ -127,7 +120,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions ignoreRules() {
-        return new CommitOptions(author, message, strict, expected, Leniency.IGNORE_RULES, keyLimits, deadline, guard);
+        return with(copy -> copy.leniency = Leniency.IGNORE_RULES);
     }
 
     /**
@@ -139,8 +132,7 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions keepViolations() {
-        return new CommitOptions(
-                author, message, strict, expected, atLeast(Leniency.KEEP_VIOLATIONS), keyLimits, deadline, guard);
+        return with(copy -> copy.leniency = atLeast(Leniency.KEEP_VIOLATIONS));
     }
 
     /**
@@ -162,21 +154,11 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions keyringWithin(Region revealable) {
-        return revealable == Region.ALL
-                ? this
-                : new CommitOptions(
-                        author,
-                        message,
-                        strict,
-                        expected,
-                        leniency,
-                        keyLimitsAnd(List.of(revealable.set())),
-                        deadline,
-                        guard);
+        return revealable == Region.ALL ? this : with(copy -> copy.keyLimits = keyLimitsAnd(List.of(revealable.set())));
     }
 
     private List<NodeSet> keyLimitsAnd(List<NodeSet> more) {
-        return Stream.concat(keyLimits.stream(), more.stream()).toList();
+        return Stream.concat(values.keyLimits.stream(), more.stream()).toList();
     }
 
     /**
@@ -200,15 +182,7 @@ public final class CommitOptions {
      * @return the new options
      */
     public CommitOptions deadline(Deadline within) {
-        return new CommitOptions(
-                author,
-                message,
-                strict,
-                expected,
-                leniency,
-                keyLimits,
-                Objects.requireNonNull(within, "the deadline is null"),
-                guard);
+        return with(copy -> copy.deadline = Objects.requireNonNull(within, "the deadline is null"));
     }
 
     /**
@@ -221,15 +195,8 @@ public final class CommitOptions {
     public CommitOptions guardedBy(CommitGuard rights) {
         Guard.Judge judge = (before, after, changesSchema, skipped) ->
                 rights.judge(new GuardedChange(before, after, changesSchema, skipped));
-        return new CommitOptions(
-                author,
-                message,
-                strict,
-                expected,
-                leniency,
-                keyLimits,
-                deadline,
-                new Guard(rights.visible().set(), judge, rights.note(), rights::upstream, Set.of()));
+        return with(copy ->
+                copy.guard = new Guard(rights.visible().set(), judge, rights.note(), rights::upstream, Set.of()));
     }
 
     private record GuardedChange(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped)
@@ -245,35 +212,35 @@ public final class CommitOptions {
     /** Returns the guard for a new commit; null for none. */
     @Nullable
     Guard newGuard() {
-        return guard == null ? null : guard.anew();
+        return values.guard == null ? null : values.guard.anew();
     }
 
     @Nullable
     Deadline deadline() {
-        return deadline;
+        return values.deadline;
     }
 
     /** Returns whether an edit cannot join the commit that a before hook was called for, since that would ignore an option. */
     boolean needsOwnCommit() {
-        return expected != null || deadline != null || guard != null;
+        return values.expected != null || values.deadline != null || values.guard != null;
     }
 
     /** Returns the keys that a commit may use. */
     CommitKeys keys(TreeSettings root) {
-        return new CommitKeys(root.keyring(), keyLimits);
+        return new CommitKeys(root.keyring(), values.keyLimits);
     }
 
     private Leniency atLeast(Leniency other) {
-        return leniency.compareTo(other) < 0 ? other : leniency;
+        return values.leniency.compareTo(other) < 0 ? other : values.leniency;
     }
 
     Leniency leniency() {
-        return leniency;
+        return values.leniency;
     }
 
     @Nullable
     ChangeId expected() {
-        return expected;
+        return values.expected;
     }
 
     /** Returns the description of a new commit, with defaults for the author and the message. */
@@ -282,47 +249,52 @@ public final class CommitOptions {
                 TransactionId.random(),
                 authorOr(root.author()),
                 CommitInfo.noted(
-                        leniency.noteIn(message == null ? CommitInfo.checkMessage(defaultMessage) : message),
-                        guard == null ? "" : guard.note()),
-                expected,
-                leniency,
+                        values.leniency.noteIn(
+                                values.message == null ? CommitInfo.checkMessage(defaultMessage) : values.message),
+                        values.guard == null ? "" : values.guard.note()),
+                values.expected,
+                values.leniency,
                 Sealing.with(keys(root)),
-                deadline,
-                guard);
+                values.deadline,
+                values.guard);
     }
 
     boolean isStrict() {
-        return strict;
+        return values.strict;
     }
 
     String authorOr(String other) {
-        return author == null ? other : author;
+        return values.author == null ? other : values.author;
     }
 
     @Nullable
     String message() {
-        return message;
+        return values.message;
     }
 
     /** Returns these options, with those of others where these set nothing. */
     CommitOptions or(CommitOptions others) {
-        return new CommitOptions(
-                author == null ? others.author : author,
-                message == null ? others.message : message,
-                strict || others.strict,
-                expected == null ? others.expected : expected,
-                atLeast(others.leniency),
-                keyLimitsAnd(others.keyLimits),
-                deadline == null ? others.deadline : deadline,
-                others.guard == null ? guard : others.guard);
+        return with(copy -> {
+            Values other = others.values;
+            copy.author = values.author == null ? other.author : values.author;
+            copy.message = values.message == null ? other.message : values.message;
+            copy.strict |= other.strict;
+            copy.expected = values.expected == null ? other.expected : values.expected;
+            copy.leniency = atLeast(other.leniency);
+            copy.keyLimits = keyLimitsAnd(other.keyLimits);
+            copy.deadline = values.deadline == null ? other.deadline : values.deadline;
+            copy.guard = other.guard == null ? values.guard : other.guard;
+        });
     }
 
     /** Returns what is set, for logs. */
     @Override
     public String toString() {
-        return "author " + (author == null ? "unset" : "'" + author + "'") + ", message "
-                + (message == null ? "unset" : "'" + message + "'")
-                + (expected == null ? "" : ", expecting " + expected)
-                + (deadline == null ? "" : ", to be confirmed within " + Deadline.text(deadline.within()));
+        return "author " + (values.author == null ? "unset" : "'" + values.author + "'") + ", message "
+                + (values.message == null ? "unset" : "'" + values.message + "'")
+                + (values.expected == null ? "" : ", expecting " + values.expected)
+                + (values.deadline == null
+                        ? ""
+                        : ", to be confirmed within " + Deadline.text(values.deadline.within()));
     }
 }

@@ -6,6 +6,8 @@ import io.revtree.folder.Folders;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.refs.RefName;
+import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.HistorySearch;
 import io.revtree.internal.commit.repository.MetaRef;
 import io.revtree.internal.commit.repository.Repository;
@@ -975,7 +977,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
         private final KvStore store;
         private final @Nullable Schema schema;
-        private TreeSettings settings = TreeSettings.standard();
+        private final TreeSettings.Builder settings = new TreeSettings.Builder();
         private SpanSizes spanSizes = SpanSizes.STANDARD;
         private boolean keepsDeadlines;
 
@@ -991,7 +993,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder author(String name) {
-            settings = settings.withAuthor(name);
+            settings.author = CommitInfo.checkAuthor(name);
             return this;
         }
 
@@ -1002,7 +1004,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder branch(String name) {
-            settings = settings.withBranch(name);
+            settings.branch = RefName.check(name);
             return this;
         }
 
@@ -1013,7 +1015,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder message(String text) {
-            settings = settings.withMessage(text);
+            settings.message = CommitInfo.checkMessage(text);
             return this;
         }
 
@@ -1027,7 +1029,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
             if (bytesMax < 0) {
                 throw new IllegalArgumentException("a cache cannot have " + bytesMax + " bytes");
             }
-            settings = settings.withCacheBytesMax(bytesMax);
+            settings.cacheBytesMax = bytesMax;
             return this;
         }
 
@@ -1039,7 +1041,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder mergePolicy(MergePolicy policy) {
-            settings = settings.withMergePolicy(policy);
+            settings.mergePolicy = policy;
             return this;
         }
 
@@ -1050,7 +1052,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder clock(Clock clock) {
-            settings = settings.withClock(clock);
+            settings.clock = clock;
             return this;
         }
 
@@ -1064,8 +1066,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
-            settings =
-                    settings.withCheck((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
+            settings.checks.add((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
             return this;
         }
 
@@ -1078,7 +1079,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder keyring(Keyring keys) {
-            settings = settings.withKeyring(Objects.requireNonNull(keys, "the keyring is null"));
+            settings.keyring = Objects.requireNonNull(keys, "the keyring is null");
             return this;
         }
 
@@ -1091,7 +1092,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder hookTimeout(Duration timeout) {
-            settings = settings.withHookTimeout(checked("a hook may take", timeout));
+            settings.hookTimeout = checked("a hook may take", timeout);
             return this;
         }
 
@@ -1104,7 +1105,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder pollInterval(Duration interval) {
-            settings = settings.withPollInterval(checked("between polls is", interval));
+            settings.pollInterval = checked("between polls is", interval);
             return this;
         }
 
@@ -1118,7 +1119,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder follow(boolean follow) {
-            settings = settings.withFollow(follow);
+            settings.follow = follow;
             return this;
         }
 
@@ -1142,7 +1143,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder executor(Executor executor) {
-            settings = settings.withExecutor(executor);
+            settings.executor = executor;
             return this;
         }
 
@@ -1154,7 +1155,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder observer(ConfigObserver observer) {
-            settings = settings.withObserver(observer);
+            settings.observer = settings.observer.with(observer);
             return this;
         }
 
@@ -1174,7 +1175,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder commitTimeout(Duration timeout) {
-            settings = settings.withCommitTimeout(checked("a commit may wait", timeout));
+            settings.commitTimeout = checked("a commit may wait", timeout);
             return this;
         }
 
@@ -1191,9 +1192,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
                 throw new IllegalArgumentException("a salt has " + SALT_BYTES + " bytes, not " + secret.length);
             }
             ByteBuffer words = ByteBuffer.wrap(secret).order(ByteOrder.LITTLE_ENDIAN);
-            ChunkRules rules = settings.rules();
-            settings =
-                    settings.withRules(new ChunkRules(rules.leaf(), rules.inner(), words.getLong(), words.getLong()));
+            ChunkRules rules = settings.rules;
+            settings.rules = new ChunkRules(rules.leaf(), rules.inner(), words.getLong(), words.getLong());
             return this;
         }
 
@@ -1206,7 +1206,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder compress(boolean compress) {
-            settings = settings.withCompress(compress);
+            settings.compress = compress;
             return this;
         }
 
@@ -1219,7 +1219,11 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder formatVersion(int version) {
-            settings = settings.withFormatVersion(version);
+            if (version < StoreMeta.VERSION_FIRST || version > StoreMeta.VERSION_NEWEST) {
+                throw new IllegalArgumentException("the format version is " + StoreMeta.VERSION_FIRST + " or "
+                        + StoreMeta.VERSION_NEWEST + ", not " + version);
+            }
+            settings.formatVersion = version;
             return this;
         }
 
@@ -1283,7 +1287,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         private TreeOpener opening() {
-            return new TreeOpener(store, settings);
+            return new TreeOpener(store, settings.build());
         }
 
         private TreeSchema compiled(Message prototype) {

@@ -216,7 +216,9 @@ class SideRefsTest {
         write(RECORDS, 1);
         root.branch("\u00e4-sorts-behind-a-tilde", "main");
 
-        Repository opened = new TreeOpener(store, TreeSettings.standard().withBranch("absent")).load(null);
+        TreeSettings.Builder settings = new TreeSettings.Builder();
+        settings.branch = "absent";
+        Repository opened = new TreeOpener(store, settings.build()).load(null);
 
         assertThat(opened.context().rootType().fullName()).endsWith("Note");
     }

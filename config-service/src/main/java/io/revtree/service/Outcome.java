@@ -80,91 +80,41 @@ public record Outcome(
 
     /** Returns this outcome with another selection of its changes. */
     public Outcome showing(FirstChanges some) {
-        return new Outcome(
-                kind,
-                commit,
-                some,
-                conflicts,
-                violations,
-                violationCount,
-                changeId,
-                undone,
-                result,
-                deadline,
-                proposal,
-                reliesOn);
+        return with(some, undone, result, deadline, proposal, reliesOn);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit takenBack) {
-        return new Outcome(
-                kind,
-                commit,
-                changes,
-                conflicts,
-                violations,
-                violationCount,
-                changeId,
-                takenBack,
-                result,
-                deadline,
-                proposal,
-                reliesOn);
+        return with(changes, takenBack, result, deadline, proposal, reliesOn);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
-        return new Outcome(
-                kind,
-                commit,
-                changes,
-                conflicts,
-                violations,
-                violationCount,
-                changeId,
-                undone,
-                node,
-                deadline,
-                proposal,
-                reliesOn);
+        return with(changes, undone, node, deadline, proposal, reliesOn);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
     public Outcome waiting(@Nullable DeadlineStatus status) {
-        return new Outcome(
-                kind,
-                commit,
-                changes,
-                conflicts,
-                violations,
-                violationCount,
-                changeId,
-                undone,
-                result,
-                status,
-                proposal,
-                reliesOn);
+        return with(changes, undone, result, status, proposal, reliesOn);
     }
 
     /** Returns this outcome with the proposal that it belongs to. */
     public Outcome of(Proposal opened) {
-        return new Outcome(
-                kind,
-                commit,
-                changes,
-                conflicts,
-                violations,
-                violationCount,
-                changeId,
-                undone,
-                result,
-                deadline,
-                opened,
-                reliesOn);
+        return with(changes, undone, result, deadline, opened, reliesOn);
     }
 
     /** Returns this outcome with the waiting commits that it relies on. */
     public Outcome relyingOn(List<DeadlineStatus> waiting) {
+        return with(changes, undone, result, deadline, proposal, waiting);
+    }
+
+    private Outcome with(
+            FirstChanges changes,
+            @Nullable Commit undone,
+            @Nullable Message result,
+            @Nullable DeadlineStatus deadline,
+            @Nullable Proposal proposal,
+            List<DeadlineStatus> reliesOn) {
         return new Outcome(
                 kind,
                 commit,
@@ -177,6 +127,6 @@ public record Outcome(
                 result,
                 deadline,
                 proposal,
-                waiting);
+                reliesOn);
     }
 }

@@ -106,7 +106,7 @@ public final class EditCommand extends CommitCommand {
         // the user types.
         try (TreeConnection tree = open()) {
             Write nothing = new Write.Merge(tree.head().commit().id().toString());
-            WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 0, null);
+            WriteOptions dryRun = WriteOptions.dryRun(Choices.NONE, 0);
             Outcome unused = tree.head()
                     .write(nothing, dryRun.waiving(ignoresRules(), false).by(passage()));
             EditedFile file =

@@ -85,7 +85,7 @@ public final class PlanCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         List<String> take = merge.take();
-        WriteOptions dryRun = new WriteOptions(null, true, null, Choices.of(take, null), Integer.MAX_VALUE, null);
+        WriteOptions dryRun = WriteOptions.dryRun(Choices.of(take, null), Integer.MAX_VALUE);
         try (TreeConnection tree = openToRead()) {
             FolderFiles files = FolderFiles.read(directory, tree.head(), ProgressPrinter.ofFolders(terminal()));
             Folder folder = files.folder();

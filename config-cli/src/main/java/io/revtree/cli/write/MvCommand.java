@@ -44,7 +44,7 @@ public final class MvCommand extends WriteCommand {
             return;
         }
         WriteOptions dryRun =
-                new WriteOptions(null, true, null, Choices.NONE, Integer.MAX_VALUE, null).by(options.passage());
+                WriteOptions.dryRun(Choices.NONE, Integer.MAX_VALUE).by(options.passage());
         TargetChanges.of(
                         tree.service(),
                         tree.branch(),

@@ -295,7 +295,7 @@ public final class FolderExport {
     }
 
     private FolderOutcome plan(Folder content, IntConsumer progress) {
-        WriteOptions dryRun = new WriteOptions(null, true, null, Choices.NONE, 1_000, null);
+        WriteOptions dryRun = WriteOptions.dryRun(Choices.NONE, 1_000);
         return head.plan(content, ApplyOptions.STANDARD, dryRun, progress);
     }
 

@@ -52,6 +52,11 @@ public record WriteOptions(
         this(message, isDryRun, expect, choices, changesMax, result, false, false, null, Passage.DIRECT);
     }
 
+    /** Returns the options of a dry run whose outcome shows at most so many changes. */
+    public static WriteOptions dryRun(Choices choices, int changesMax) {
+        return new WriteOptions(null, true, null, choices, changesMax, null);
+    }
+
     /**
      * Returns these options with exceptions from the rules of the tree.
      *

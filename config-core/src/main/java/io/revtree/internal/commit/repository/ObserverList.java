@@ -31,7 +31,7 @@ public final class ObserverList implements ConfigObserver {
     }
 
     /** Returns these observers and another one. */
-    ObserverList with(ConfigObserver another) {
+    public ObserverList with(ConfigObserver another) {
         List<ConfigObserver> all = new ArrayList<>(observers);
         all.add(another);
         return new ObserverList(List.copyOf(all));

@@ -1,21 +1,17 @@
 package io.revtree.internal.commit.repository;
 
-import io.revtree.ConfigObserver;
 import io.revtree.Keyring;
 import io.revtree.MergePolicy;
 import io.revtree.internal.check.gate.Check;
 import io.revtree.internal.check.gate.Checks;
-import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.RuleBook;
-import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,40 +64,7 @@ public record TreeSettings(
 
     /** Returns the default settings. */
     public static TreeSettings standard() {
-        return new TreeSettings(
-                UserName.current(),
-                BRANCH,
-                "",
-                Runtime.getRuntime().maxMemory() / CACHE_PART_OF_HEAP,
-                MergePolicy.FIELDS,
-                Clock.systemUTC(),
-                Duration.ofMinutes(1),
-                Duration.ofSeconds(10),
-                Duration.ofMillis(500),
-                false,
-                null,
-                ObserverList.EMPTY,
-                List.of(),
-                null,
-                ChunkRules.DEFAULT,
-                false,
-                StoreMeta.VERSION_NEWEST);
-    }
-
-    public TreeSettings withAuthor(String name) {
-        return with(copy -> copy.author = CommitInfo.checkAuthor(name));
-    }
-
-    public TreeSettings withBranch(String name) {
-        return with(copy -> copy.branch = RefName.check(name));
-    }
-
-    public TreeSettings withMessage(String text) {
-        return with(copy -> copy.message = CommitInfo.checkMessage(text));
-    }
-
-    public TreeSettings withCacheBytesMax(long bytes) {
-        return with(copy -> copy.cacheBytesMax = bytes);
+        return new Builder().build();
     }
 
     /** Returns the share of the cache for the index of paths. */
@@ -114,128 +77,44 @@ public record TreeSettings(
         return cacheBytesMax - indexBytesMax();
     }
 
-    public TreeSettings withMergePolicy(MergePolicy policy) {
-        return with(copy -> copy.mergePolicy = policy);
-    }
-
-    public TreeSettings withClock(Clock other) {
-        return with(copy -> copy.clock = other);
-    }
-
-    public TreeSettings withCommitTimeout(Duration timeout) {
-        return with(copy -> copy.commitTimeout = timeout);
-    }
-
-    public TreeSettings withHookTimeout(Duration timeout) {
-        return with(copy -> copy.hookTimeout = timeout);
-    }
-
-    public TreeSettings withPollInterval(Duration interval) {
-        return with(copy -> copy.pollInterval = interval);
-    }
-
-    public TreeSettings withFollow(boolean follow) {
-        return with(copy -> copy.follow = follow);
-    }
-
-    public TreeSettings withExecutor(Executor other) {
-        return with(copy -> copy.executor = other);
-    }
-
-    /** Returns these settings with one more observer. */
-    public TreeSettings withObserver(ConfigObserver another) {
-        return with(copy -> copy.observer = copy.observer.with(another));
-    }
-
-    /** Returns these settings with one more check, behind the others. */
-    public TreeSettings withCheck(Check another) {
-        return with(copy ->
-                copy.checks = Stream.concat(checks.stream(), Stream.of(another)).toList());
-    }
-
     /** Returns a new list of all checks at the gate, in their order, for the first commit of a tree and for all later ones. */
     Checks allChecks(RuleBook treeRules) {
         return new Checks(treeRules, checks, hookTimeout);
     }
 
-    public TreeSettings withKeyring(Keyring keys) {
-        return with(copy -> copy.keyring = keys);
-    }
-
-    public TreeSettings withRules(ChunkRules other) {
-        return with(copy -> copy.rules = other);
-    }
-
-    public TreeSettings withCompress(boolean wanted) {
-        return with(copy -> copy.compress = wanted);
-    }
-
-    public TreeSettings withFormatVersion(int version) {
-        if (version < StoreMeta.VERSION_FIRST || version > StoreMeta.VERSION_NEWEST) {
-            throw new IllegalArgumentException("the format version is " + StoreMeta.VERSION_FIRST + " or "
-                    + StoreMeta.VERSION_NEWEST + ", not " + version);
-        }
-        return with(copy -> copy.formatVersion = version);
-    }
-
     /** Returns the settings for a side branch: of these, only the clock and the time limit of commits apply to it. */
     TreeSettings ofSideBranch() {
-        return standard()
-                .withAuthor(SIDE_AUTHOR)
-                .withCacheBytesMax(0)
-                .withClock(clock)
-                .withCommitTimeout(commitTimeout);
+        Builder side = new Builder();
+        side.author = SIDE_AUTHOR;
+        side.cacheBytesMax = 0;
+        side.clock = clock;
+        side.commitTimeout = commitTimeout;
+        return side.build();
     }
 
-    /** Returns these settings after a change. */
-    private TreeSettings with(Consumer<Copy> change) {
-        Copy copy = new Copy(this);
-        change.accept(copy);
-        return copy.settings();
-    }
+    /** Mutable settings, which begin as the defaults. The caller checks the values. Not thread-safe. */
+    public static final class Builder {
 
-    /** Mutable copy of settings. */
-    private static final class Copy {
+        public String author = UserName.current();
+        public String branch = BRANCH;
+        public String message = "";
+        public long cacheBytesMax = Runtime.getRuntime().maxMemory() / CACHE_PART_OF_HEAP;
+        public MergePolicy mergePolicy = MergePolicy.FIELDS;
+        public Clock clock = Clock.systemUTC();
+        public Duration commitTimeout = Duration.ofMinutes(1);
+        public Duration hookTimeout = Duration.ofSeconds(10);
+        public Duration pollInterval = Duration.ofMillis(500);
+        public boolean follow;
+        public @Nullable Executor executor;
+        public ObserverList observer = ObserverList.EMPTY;
+        public final List<Check> checks = new ArrayList<>();
+        public @Nullable Keyring keyring;
+        public ChunkRules rules = ChunkRules.DEFAULT;
+        public boolean compress;
+        public int formatVersion = StoreMeta.VERSION_NEWEST;
 
-        private String author;
-        private String branch;
-        private String message;
-        private long cacheBytesMax;
-        private MergePolicy mergePolicy;
-        private Clock clock;
-        private Duration commitTimeout;
-        private Duration hookTimeout;
-        private Duration pollInterval;
-        private boolean follow;
-        private @Nullable Executor executor;
-        private ObserverList observer;
-        private List<Check> checks;
-        private @Nullable Keyring keyring;
-        private ChunkRules rules;
-        private boolean compress;
-        private int formatVersion;
-
-        Copy(TreeSettings from) {
-            author = from.author;
-            branch = from.branch;
-            message = from.message;
-            cacheBytesMax = from.cacheBytesMax;
-            mergePolicy = from.mergePolicy;
-            clock = from.clock;
-            commitTimeout = from.commitTimeout;
-            hookTimeout = from.hookTimeout;
-            pollInterval = from.pollInterval;
-            follow = from.follow;
-            executor = from.executor;
-            observer = from.observer;
-            checks = from.checks;
-            keyring = from.keyring;
-            rules = from.rules;
-            compress = from.compress;
-            formatVersion = from.formatVersion;
-        }
-
-        TreeSettings settings() {
+        /** Returns the settings, which later changes of this builder do not affect. */
+        public TreeSettings build() {
             return new TreeSettings(
                     author,
                     branch,
@@ -249,7 +128,7 @@ public record TreeSettings(
                     follow,
                     executor,
                     observer,
-                    checks,
+                    List.copyOf(checks),
                     keyring,
                     rules,
                     compress,

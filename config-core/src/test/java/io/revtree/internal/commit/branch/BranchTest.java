@@ -181,7 +181,7 @@ class BranchTest {
 
     @Test
     void aCommitThatAlwaysLosesTheHeadEndsAtItsTimeout() {
-        TreeSettings shortTimeout = TreeSettings.standard().withCommitTimeout(Duration.ofMillis(50));
+        TreeSettings shortTimeout = withCommitTimeout(Duration.ofMillis(50));
         Branch branch = new Branches(open(store, shortTimeout), CommitFollower.NONE).open("main");
         AtomicInteger others = new AtomicInteger();
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -247,11 +247,17 @@ class BranchTest {
     @Test
     void aLeaderStopsRetryingAtTheCommitTimeout() {
         SlowFailingStore slow = new SlowFailingStore(store);
-        Repository impatient = open(slow, TreeSettings.standard().withCommitTimeout(Duration.ofMillis(50)));
+        Repository impatient = open(slow, withCommitTimeout(Duration.ofMillis(50)));
         Branch branch = new Branches(impatient, CommitFollower.NONE).open("main");
         assertThatThrownBy(() -> branch.commit(info(), head -> add(head, "a")))
                 .isInstanceOf(StoreUnavailableException.class)
                 .hasMessageContaining("no answer");
         assertThat(slow.publishes).hasValue(1);
+    }
+
+    private static TreeSettings withCommitTimeout(Duration timeout) {
+        TreeSettings.Builder settings = new TreeSettings.Builder();
+        settings.commitTimeout = timeout;
+        return settings.build();
     }
 }

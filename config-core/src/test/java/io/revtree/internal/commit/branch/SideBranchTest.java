@@ -208,11 +208,12 @@ class SideBranchTest {
 
     @Test
     void theChecksOfTheProgramDoNotApply() {
-        TreeSettings refusing = TreeSettings.standard().withCheck((commit, schemas, out) -> {
+        TreeSettings.Builder refusing = new TreeSettings.Builder();
+        refusing.checks.add((commit, schemas, out) -> {
             throw new IllegalStateException("refused");
         });
 
-        open(new TreeOpener(store, refusing).load(null)).commit(add("a"));
+        open(new TreeOpener(store, refusing.build()).load(null)).commit(add("a"));
 
         assertThat(keys()).containsExactly("a");
     }
