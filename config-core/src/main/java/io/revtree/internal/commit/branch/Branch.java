@@ -299,7 +299,7 @@ public final class Branch {
 
     /** Encrypts as {@link #sealAhead} does, for an upgrade of the schema that marks fields or changes the key. */
     public void sealUpgradeAhead(CommitInfo info) {
-        ahead(head -> drafter.settledTree(head, info, new BranchUpdate.Upgrade(head.tree())));
+        ahead(head -> drafter.nextTree(head, info, new BranchUpdate.Upgrade(head.tree())));
     }
 
     private void ahead(Function<BranchHead, @Nullable Object> work) {

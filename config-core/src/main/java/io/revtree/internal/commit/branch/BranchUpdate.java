@@ -24,8 +24,8 @@ public sealed interface BranchUpdate {
 
     /** Returns the commit that a merge or a fast-forward brings; null for other updates. */
     default @Nullable CommitObject secondParent() {
-        if (this instanceof Settlement settlement) {
-            return settlement.merged;
+        if (this instanceof DeadlineEnd end) {
+            return end.merged;
         }
         if (this instanceof Merge merge) {
             return merge.merged;
@@ -38,8 +38,8 @@ public sealed interface BranchUpdate {
         if (this instanceof Merge merge) {
             return new Merge(other, merge.merged, merge.schema, merge.catchesUp);
         }
-        if (this instanceof Settlement settlement) {
-            return new Settlement(other, settlement.merged, settlement.body);
+        if (this instanceof DeadlineEnd end) {
+            return new DeadlineEnd(other, end.merged, end.body);
         }
         if (this instanceof Restart) {
             return new Restart(other);
@@ -98,6 +98,6 @@ public sealed interface BranchUpdate {
      * @param merged the second parent; null for none
      * @param body returns the rest of the message, given the violations
      */
-    record Settlement(Tree tree, @Nullable CommitObject merged, Function<Findings, String> body)
+    record DeadlineEnd(Tree tree, @Nullable CommitObject merged, Function<Findings, String> body)
             implements BranchUpdate {}
 }

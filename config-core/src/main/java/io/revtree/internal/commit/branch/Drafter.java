@@ -46,7 +46,7 @@ final class Drafter {
      * @param moves false if it is the state of the head, and no commit is needed
      * @param ofSecrets the violations that sealing has found
      */
-    private record Settled(Tree tree, BlobId schema, boolean moves, List<Violation> ofSecrets) {}
+    private record NextState(Tree tree, BlobId schema, boolean moves, List<Violation> ofSecrets) {}
 
     /**
      * @param landed returns the newest head that is known to be in the store
@@ -84,7 +84,7 @@ final class Drafter {
     /** Returns the result that an update of a head would have at the gate. */
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         return repository.reading(
-                base.commit(), () -> gate.preview(candidate(base, info, settle(base, info, allowed(base, wanted)))));
+                base.commit(), () -> gate.preview(candidate(base, info, nextState(base, info, allowed(base, wanted)))));
     }
 
     /**
@@ -126,20 +126,20 @@ final class Drafter {
     ChangeId changeId(Draft draft, CommitInfo info) {
         BranchHead next = draft.next();
         return gate.changeId(candidate(
-                draft.base(), info, new Settled(next.tree(), next.commit().schema(), true, List.of())));
+                draft.base(), info, new NextState(next.tree(), next.commit().schema(), true, List.of())));
     }
 
     /** Returns the tree that an update of a head would store. */
-    Tree settledTree(BranchHead base, CommitInfo info, BranchUpdate update) {
-        return settle(base, info, update).tree();
+    Tree nextTree(BranchHead base, CommitInfo info, BranchUpdate update) {
+        return nextState(base, info, update).tree();
     }
 
     private Draft draft(BranchHead base, CommitInfo info, BranchUpdate wanted) {
         BranchUpdate update = allowed(base, wanted);
-        Settled next = settle(base, info, update);
-        if (update instanceof BranchUpdate.Settlement settlement) {
-            String body = settlement.body().apply(gate.findings(candidate(base, info, next)));
-            return commit(base, info.saying(info.message() + body), next, settlement.merged());
+        NextState next = nextState(base, info, update);
+        if (update instanceof BranchUpdate.DeadlineEnd end) {
+            String body = end.body().apply(gate.findings(candidate(base, info, next)));
+            return commit(base, info.saying(info.message() + body), next, end.merged());
         }
         if (!gate.isOpenTo(info, next.schema()) || !next.ofSecrets().isEmpty()) {
             gate.pass(candidate(base, info, next));
@@ -164,12 +164,12 @@ final class Drafter {
                 : update;
     }
 
-    /** Settles the bytes and hashes of the tree, and the schema that goes with it. */
-    private Settled settle(BranchHead base, CommitInfo info, BranchUpdate update) {
+    /** Computes the bytes and hashes of the tree, and the schema that goes with it. */
+    private NextState nextState(BranchHead base, CommitInfo info, BranchUpdate update) {
         CommitObject parent = base.commit();
         if (update instanceof BranchUpdate.FastForward forward) {
             repository.checkFormatForNew(forward.to().schema());
-            return new Settled(
+            return new NextState(
                     forward.tree(), forward.to().schema(), !forward.to().id().equals(parent.id()), List.of());
         }
         Tree tree = update.tree().hash();
@@ -178,14 +178,14 @@ final class Drafter {
             schema = Objects.requireNonNullElseGet(
                     merge.schema(),
                     () -> repository.schemas().next(merge.merged().schema()));
-        } else if (update instanceof BranchUpdate.Settlement) {
+        } else if (update instanceof BranchUpdate.DeadlineEnd) {
             schema = repository.schemas().next(parent.schema());
         } else {
             BlobId upgraded = update instanceof BranchUpdate.Upgrade
                     ? repository.schemas().upgraded(parent.schema())
                     : parent.schema();
             if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
-                return new Settled(base.tree(), upgraded, false, List.of());
+                return new NextState(base.tree(), upgraded, false, List.of());
             }
             schema = repository.schemas().next(upgraded);
         }
@@ -195,7 +195,7 @@ final class Drafter {
         }
         TreeSecrets secrets = repository.secrets().of(schema);
         if (secrets == null) {
-            return new Settled(tree, schema, true, List.of());
+            return new NextState(tree, schema, true, List.of());
         }
         info.sealing()
                 .noteSource(
@@ -216,13 +216,13 @@ final class Drafter {
                         landed.get().tree());
         // An old plain value that is restored can turn out to be the secret that the head has.
         boolean moves = update instanceof BranchUpdate.Merge
-                || update instanceof BranchUpdate.Settlement
+                || update instanceof BranchUpdate.DeadlineEnd
                 || !schema.equals(parent.schema())
                 || !sealed.tree().id().equals(base.tree().id());
-        return new Settled(sealed.tree(), schema, moves, sealed.violations());
+        return new NextState(sealed.tree(), schema, moves, sealed.violations());
     }
 
-    private Candidate candidate(BranchHead base, CommitInfo info, Settled next) {
+    private Candidate candidate(BranchHead base, CommitInfo info, NextState next) {
         Tree before = base.tree().in(next.tree().context(), landed.get().tree());
         return new Candidate(
                 branch,
@@ -237,7 +237,7 @@ final class Drafter {
     }
 
     /** Returns the schema if it is a new one, and the objects of the tree that the base does not have. */
-    private ObjectBatch newObjects(BranchHead base, Settled next) {
+    private ObjectBatch newObjects(BranchHead base, NextState next) {
         Tree tree = next.tree();
         ObjectBatch batch = repository.newBatch();
         if (!next.schema().equals(base.commit().schema())) {
@@ -248,7 +248,7 @@ final class Drafter {
         return batch;
     }
 
-    private Draft restart(BranchHead base, CommitInfo info, Settled next) {
+    private Draft restart(BranchHead base, CommitInfo info, NextState next) {
         ObjectBatch batch = newObjects(base, next);
         CommitObject first =
                 CommitObject.write(next.tree().id(), next.schema(), List.of(), 0, repository.now(), info, null, batch);
@@ -258,7 +258,7 @@ final class Drafter {
     }
 
     /** @param merged the second parent; null for none */
-    private Draft commit(BranchHead base, CommitInfo info, Settled next, @Nullable CommitObject merged) {
+    private Draft commit(BranchHead base, CommitInfo info, NextState next, @Nullable CommitObject merged) {
         CommitObject parent = base.commit();
         Tree tree = next.tree();
         ObjectBatch batch = newObjects(base, next);

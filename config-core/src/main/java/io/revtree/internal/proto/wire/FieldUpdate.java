@@ -74,34 +74,37 @@ final class FieldUpdate {
 
     /** Returns the stored message after the update. It is canonical only after being encoded by the tree's shape. */
     static byte[] message(MessageShape program, MessageShape tree, Slice stored, Slice seen, Slice given) {
-        SortedMap<Integer, Slice> before = stored.runs();
-        SortedMap<Integer, Slice> read = seen.runs();
-        SortedMap<Integer, Slice> now = given.runs();
-        Set<Integer> numbers = new TreeSet<>(before.keySet());
-        numbers.addAll(now.keySet());
+        SortedMap<Integer, Slice> storedFields = stored.runs();
+        SortedMap<Integer, Slice> seenFields = seen.runs();
+        SortedMap<Integer, Slice> givenFields = given.runs();
+        Set<Integer> numbers = new TreeSet<>(storedFields.keySet());
+        numbers.addAll(givenFields.keySet());
         SortedMap<Integer, byte[]> next = new TreeMap<>();
-        Set<Integer> decided = new HashSet<>();
+        Set<Integer> setOneofs = new HashSet<>();
         for (int number : numbers) {
             FieldShape field = program.field(number);
-            Slice old = before.getOrDefault(number, Slice.EMPTY);
-            Slice was = read.getOrDefault(number, Slice.EMPTY);
-            Slice is = now.getOrDefault(number, Slice.EMPTY);
+            Slice storedField = storedFields.getOrDefault(number, Slice.EMPTY);
+            Slice seenField = seenFields.getOrDefault(number, Slice.EMPTY);
+            Slice givenField = givenFields.getOrDefault(number, Slice.EMPTY);
             if (field == null) {
-                next.put(number, (is.isEmpty() || is.holdsSame(was) ? old : is).toByteArray());
+                next.put(
+                        number,
+                        (givenField.isEmpty() || givenField.holdsSame(seenField) ? storedField : givenField)
+                                .toByteArray());
                 continue;
             }
-            FieldShape known = tree.known(number);
-            next.put(number, new Field(field, known, old, was, is).next());
-            if (known.oneof != FieldShape.NO_ONEOF
-                    && !is.upTo(is.unreadPart(field)).isEmpty()) {
-                decided.add(known.oneof);
+            FieldShape inTree = tree.known(number);
+            next.put(number, new Field(field, inTree, storedField, seenField, givenField).next());
+            if (inTree.oneof != FieldShape.NO_ONEOF
+                    && !givenField.upTo(givenField.unreadPart(field)).isEmpty()) {
+                setOneofs.add(inTree.oneof);
             }
         }
         ByteWriter out = new ByteWriter(given.end() - given.from() + 64);
         next.forEach((number, run) -> {
-            FieldShape known = tree.field(number);
+            FieldShape inTree = tree.field(number);
             // The program set another member of the oneof, and could not clear this one because it does not know it.
-            boolean displaced = program.field(number) == null && known != null && decided.contains(known.oneof);
+            boolean displaced = program.field(number) == null && inTree != null && setOneofs.contains(inTree.oneof);
             if (!displaced) {
                 out.raw(run);
             }
@@ -109,56 +112,57 @@ final class FieldUpdate {
         return out.toByteArray();
     }
 
-    /** The values of one field that the program knows, in all three messages. */
+    /**
+     * One field that the program knows, in all three messages. In {@code seen} and {@code given}, the values that the program can read
+     * are followed by the unread part, such as unknown numbers of a closed enum.
+     */
     private record Field(FieldShape program, FieldShape tree, Slice stored, Slice seen, Slice given) {
 
         byte[] next() {
-            Slice unreadBefore = seen.unreadPart(program);
-            Slice unread = given.unreadPart(program);
-            Slice before = seen.upTo(unreadBefore);
-            Slice now = given.upTo(unread);
+            Slice seenUnread = seen.unreadPart(program);
+            Slice givenUnread = given.unreadPart(program);
+            Slice seenValues = seen.upTo(seenUnread);
+            Slice givenValues = given.upTo(givenUnread);
             // A message that was read and then changed still has what the program cannot read; a new message does not.
-            boolean untouched = unread.isEmpty() || unread.holdsSame(unreadBefore);
-            if (untouched && now.holdsSame(before)) {
+            boolean keepsUnread = givenUnread.isEmpty() || givenUnread.holdsSame(seenUnread);
+            if (keepsUnread && givenValues.holdsSame(seenValues)) {
                 return stored.toByteArray();
             }
             ByteWriter out = new ByteWriter();
             if (program.kind == FieldKind.MAP) {
-                entries(before, now, untouched ? null : unread, out);
+                entries(seenValues, givenValues, keepsUnread ? null : givenUnread, out);
             } else if (program.repeated) {
-                elements(before, now, untouched ? null : unread, out);
+                elements(seenValues, givenValues, keepsUnread ? null : givenUnread, out);
             } else {
-                single(before, now, untouched ? unreadBefore : unread, out);
+                single(seenValues, givenValues, keepsUnread ? seenUnread : givenUnread, out);
             }
             return out.toByteArray();
         }
 
-        private void single(Slice before, Slice now, Slice unread, ByteWriter out) {
-            Slice message = program.isSingleMessage() ? now.onlyMessage(program) : null;
-            if (program.message != null && message != null) {
-                Slice old = stored.onlyMessage(tree);
-                Slice was = before.onlyMessage(program);
-                boolean there = old != null && was != null;
+        private void single(Slice seenValues, Slice givenValues, Slice unread, ByteWriter out) {
+            Slice givenMessage = program.isSingleMessage() ? givenValues.onlyMessage(program) : null;
+            if (program.message != null && givenMessage != null) {
+                Slice storedMessage = stored.onlyMessage(tree);
+                Slice seenMessage = seenValues.onlyMessage(program);
+                if (storedMessage == null || seenMessage == null) {
+                    storedMessage = Slice.EMPTY;
+                    seenMessage = Slice.EMPTY;
+                }
                 FieldWriter.message(
                         program,
-                        message(
-                                program.within(),
-                                tree.within(),
-                                there && old != null ? old : Slice.EMPTY,
-                                there && was != null ? was : Slice.EMPTY,
-                                message),
+                        message(program.within(), tree.within(), storedMessage, seenMessage, givenMessage),
                         out);
                 return;
             }
-            if (program.kind == FieldKind.CLOSED_ENUM && !now.isEmpty()) {
-                now.writeTo(out);
+            if (program.kind == FieldKind.CLOSED_ENUM && !givenValues.isEmpty()) {
+                givenValues.writeTo(out);
                 return;
             }
-            if (now.isEmpty() && !before.isEmpty() && !program.presence && tree.presence) {
+            if (givenValues.isEmpty() && !seenValues.isEmpty() && !program.presence && tree.presence) {
                 // the program cannot tell unset from default, so other readers get the default
                 FieldWriter.zero(program, out);
             }
-            now.writeTo(out);
+            givenValues.writeTo(out);
             unread.writeTo(out);
         }
 
@@ -166,12 +170,12 @@ final class FieldUpdate {
          * Writes a map. Of several entries with the same key the last one counts, so the program's own entries come
          * last.
          */
-        private void entries(Slice before, Slice now, @Nullable Slice unread, ByteWriter out) {
-            Map<ByteBuffer, Slice> all = stored.entries();
-            Map<ByteBuffer, Slice> was = before.entries();
+        private void entries(Slice seenValues, Slice givenValues, @Nullable Slice unread, ByteWriter out) {
+            Map<ByteBuffer, Slice> storedEntries = stored.entries();
+            Map<ByteBuffer, Slice> seenEntries = seenValues.entries();
             if (unread == null) {
-                all.forEach((key, entry) -> {
-                    if (!was.containsKey(key)) {
+                storedEntries.forEach((key, entry) -> {
+                    if (!seenEntries.containsKey(key)) {
                         FieldWriter.message(tree, entry.toByteArray(), out);
                     }
                 });
@@ -179,35 +183,36 @@ final class FieldUpdate {
                 unread.writeTo(out);
             }
             FieldShape value = program.mapValue();
-            now.entries().forEach((key, entry) -> {
-                Slice old = was.containsKey(key) ? all.getOrDefault(key, Slice.EMPTY) : Slice.EMPTY;
-                Slice read = was.getOrDefault(key, Slice.EMPTY);
-                if (entry.holdsSame(read)) {
-                    FieldWriter.message(tree, old.toByteArray(), out);
+            givenValues.entries().forEach((key, givenEntry) -> {
+                Slice storedEntry =
+                        seenEntries.containsKey(key) ? storedEntries.getOrDefault(key, Slice.EMPTY) : Slice.EMPTY;
+                Slice seenEntry = seenEntries.getOrDefault(key, Slice.EMPTY);
+                if (givenEntry.holdsSame(seenEntry)) {
+                    FieldWriter.message(tree, storedEntry.toByteArray(), out);
                 } else if (value.message == null) {
-                    FieldWriter.message(tree, entry.toByteArray(), out);
+                    FieldWriter.message(tree, givenEntry.toByteArray(), out);
                 } else {
                     byte[] message = message(
                             value.within(),
                             tree.mapValue().within(),
-                            old.entryMessage(),
-                            read.entryMessage(),
-                            entry.entryMessage());
-                    FieldWriter.entry(program, entry.entryKey(), message, out);
+                            storedEntry.entryMessage(),
+                            seenEntry.entryMessage(),
+                            givenEntry.entryMessage());
+                    FieldWriter.entry(program, givenEntry.entryKey(), message, out);
                 }
             });
         }
 
-        private void elements(Slice before, Slice now, @Nullable Slice unread, ByteWriter out) {
+        private void elements(Slice seenValues, Slice givenValues, @Nullable Slice unread, ByteWriter out) {
             ListUpdate list = new ListUpdate(program, tree, stored);
             if (program.kind == FieldKind.CLOSED_ENUM && unread == null) {
-                list.enumValues(before.numbers(), now.numbers(), out);
+                list.enumValues(seenValues.numbers(), givenValues.numbers(), out);
                 return;
             }
             if (program.message != null) {
-                list.messages(before.values(), now.values(), out);
+                list.messages(seenValues.values(), givenValues.values(), out);
             } else {
-                now.writeTo(out);
+                givenValues.writeTo(out);
             }
             (unread == null ? seen.unreadPart(program) : unread).writeTo(out);
         }

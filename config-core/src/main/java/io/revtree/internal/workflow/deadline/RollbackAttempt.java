@@ -83,7 +83,7 @@ final class RollbackAttempt implements CommitAttempt {
                 ? ""
                 : "\n\nThe target was " + DeadlineRecords.line(entry.getFailedTarget(), 500);
         String body = failure + tree.stays().under("Later commits have changed these places, which stay as they are:");
-        return new BranchUpdate.Settlement(tree.treeFor(head), null, findings -> body + violations(findings));
+        return new BranchUpdate.DeadlineEnd(tree.treeFor(head), null, findings -> body + violations(findings));
     }
 
     private static String violations(Findings findings) {

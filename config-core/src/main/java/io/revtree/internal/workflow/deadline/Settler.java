@@ -207,7 +207,7 @@ final class Settler {
             Commits commits = repository.commits().with(branch.unpublished());
             return commits.descendsFrom(head.commit(), merged) || !Whereabouts.has(commits, head.commit(), entry)
                     ? new BranchUpdate.Change(head.tree())
-                    : new BranchUpdate.Settlement(head.tree(), merged, findings -> "");
+                    : new BranchUpdate.DeadlineEnd(head.tree(), merged, findings -> "");
         };
         branch.refresh();
         Draft landed = HookedAttempt.commit(branch, info, merge, null);
