@@ -37,7 +37,8 @@ module io.revtree {
     exports io.revtree.internal.workflow.ledger to
             io.revtree.reconciler;
     exports io.revtree.internal.bridge to
-            io.revtree.server;
+            io.revtree.server,
+            io.revtree.service;
     exports io.revtree.internal.util.thread to
             io.revtree.reconciler;
     exports io.revtree.internal.util.memory to

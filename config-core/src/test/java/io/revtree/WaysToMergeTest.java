@@ -1,9 +1,9 @@
 package io.revtree;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -12,7 +12,8 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.proto.schema.SchemaText;
+import io.revtree.internal.proto.schema.Annotations;
+import io.revtree.internal.proto.schema.SchemaFiles;
 import io.revtree.sample.Gateways;
 import io.revtree.store.KvStore;
 import java.util.List;
@@ -136,10 +137,9 @@ class WaysToMergeTest {
         edit("main", schema(SPARES));
 
         assertStored(true, Map.of("sample.gateway.Host.routes", "name"));
-        assertThat(new SchemaText(stored().files(), FileDescriptorSet.getDefaultInstance())
-                        .all()
-                        .get("sample/gateway.proto"))
-                .contains("(revtree.merge) = ATOMIC");
+        assertThat(Annotations.policy(Annotations.merge(
+                        requireNonNull(SchemaFiles.messages(stored().files()).get("sample.gateway.Match")))))
+                .isEqualTo(MergePolicy.ATOMIC);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.UsageFault;
+import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.internal.proto.schema.ChildRoutes;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +50,8 @@ public record ChildDeclaration(String field, List<String> key) {
     /** Refuses this declaration if its message is not a node of the schema, so that it would have no effect. */
     public void checkEffect(Schema schema) {
         String owner = field.substring(0, field.lastIndexOf('.'));
-        List<FieldDescriptor> missing = new ChildRoutes(schema.files()).plainFields(schema.root(), owner);
+        List<FieldDescriptor> missing =
+                new ChildRoutes(new StoredFiles(schema.files())).plainFields(schema.root(), owner);
         String problem = "--child " + field + " would have no effect, because " + owner;
         if (missing == null) {
             throw new CommandFault(problem + " is not reachable from the root " + schema

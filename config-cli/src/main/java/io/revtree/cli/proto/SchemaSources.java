@@ -5,8 +5,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.internal.proto.schema.CanonicalProtoFile;
-import io.revtree.internal.proto.schema.RuleDeclarations;
+import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +117,7 @@ public final class SchemaSources {
     /** Compiles sources, and the imports that descriptor sets lack. */
     private void compile(List<Path> protos, List<Path> includes, FileDescriptorSet stored) {
         Map<String, FileDescriptorProto> compiled = new LinkedHashMap<>();
-        stored.getFileList().forEach(file -> compiled.put(file.getName(), RuleDeclarations.restored(file)));
+        stored.getFileList().forEach(file -> compiled.put(file.getName(), StoredFiles.restored(file)));
         compiled.putAll(found);
         ProtoSources all = new ProtoSources(protos, includes, compiled.keySet());
         Set<String> lacking = new HashSet<>();
@@ -215,7 +214,7 @@ public final class SchemaSources {
     }
 
     private static FileDescriptorProto canonical(FileDescriptorProto file) {
-        return CanonicalProtoFile.of(renamed(file, Map.of()));
+        return StoredFiles.canonical(renamed(file, Map.of()));
     }
 
     private static int size(FileDescriptorProto file) {
@@ -229,7 +228,7 @@ public final class SchemaSources {
         file.getEnumTypeList().forEach(type -> types.add(file.getPackage() + "." + type.getName()));
         file.getServiceList().forEach(type -> types.add(file.getPackage() + "." + type.getName()));
         file.getExtensionList().stream()
-                .filter(RuleDeclarations::isPredefinedRule)
+                .filter(StoredFiles::isPredefinedRule)
                 .forEach(extension -> types.add(file.getPackage() + "." + extension.getName()));
         return types;
     }

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonSchema;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.Text;
 import java.io.File;
@@ -36,7 +37,7 @@ public final class FileSchemas {
 
     public FileSchemas(Schema schema) {
         this.schema = schema;
-        this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> schema.secretFields());
+        this.codec = new JsonCodec(schema.root(), schema.anyTypes());
     }
 
     /**
@@ -52,7 +53,7 @@ public final class FileSchemas {
                     + types.stream().map(Descriptor::getFullName).collect(Collectors.joining(", ", " (", ")"))
                     + "; give a pattern for nodes of one type");
         }
-        return JsonCodec.pretty(codec.jsonSchema(types.get(0), List.of()));
+        return JsonCodec.pretty(JsonSchema.of(codec, schema.secretFields(), types.get(0), List.of()));
     }
 
     /**
@@ -76,7 +77,10 @@ public final class FileSchemas {
         Set<String> taken = new HashSet<>();
         for (Kind kind : kinds) {
             String name = name(kind, taken);
-            write(folder.resolve(DIRECTORY), name, codec.jsonSchema(kind.level.descriptor, elsewhere(kind.level)));
+            write(
+                    folder.resolve(DIRECTORY),
+                    name,
+                    JsonSchema.of(codec, schema.secretFields(), kind.level.descriptor, elsewhere(kind.level)));
             String url = "." + top + DIRECTORY + "/" + name;
             String glob = top + (kind.glob.isEmpty() ? FileNames.ROOT : kind.glob.substring(1));
             forYaml.add(url, list(glob + ".yaml", glob + ".yml"));

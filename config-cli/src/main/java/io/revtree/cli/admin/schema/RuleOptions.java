@@ -2,7 +2,7 @@ package io.revtree.cli.admin.schema;
 
 import io.revtree.Schema;
 import io.revtree.cli.terminal.UsageFault;
-import io.revtree.internal.proto.schema.OwnerOptions;
+import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.service.text.Text;
 import java.util.Collections;
 import java.util.List;
@@ -69,7 +69,7 @@ final class RuleOptions {
 
     /** Tells if a schema has rules that are off, unless the user has just switched them off. */
     void noteIdleRules(Schema schema, Consumer<String> notes) {
-        long count = off || schema.hasRules() ? 0 : OwnerOptions.countValueRules(schema.files());
+        long count = off || schema.hasRules() ? 0 : new StoredFiles(schema.files()).countValueRules();
         if (count > 0) {
             notes.accept(Text.count(count, "declaration has", "declarations have")
                     + " validation rules, which are off; revtree schema --rules switches them on");

@@ -32,7 +32,7 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.FolderStatus;
 import io.revtree.folder.Folders;
-import io.revtree.internal.proto.schema.ChildRoutes;
+import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.internal.proto.schema.SchemaText;
 import io.revtree.service.folder.FileSchemas;
 import io.revtree.service.text.Text;
@@ -306,7 +306,7 @@ public final class SchemaCommand extends ServiceCommand {
         rules.addTo(builder);
         secrets.addTo(builder);
         Schema newer = builder.childrenOf(stored).build();
-        Set<String> known = new ChildRoutes(stored.files()).declaredChildren();
+        Set<String> known = new StoredFiles(stored.files()).childFields();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
         Schema result = stored.upgradedTo(newer);
         secrets.checkKeyOf(result);

@@ -219,6 +219,11 @@ public final class JsonCodec {
         return JsonTypes.isObject(type);
     }
 
+    /** Returns whether a type is one like Int32Value, whose JSON is that of its one field. */
+    public static boolean isWrapper(Descriptor type) {
+        return JsonTypes.isWrapper(type);
+    }
+
     /**
      * Reads a message. Required fields may be missing, as in a node of a tree.
      *
@@ -327,17 +332,6 @@ public final class JsonCodec {
      */
     public Collection<Descriptor> anyTypes(Descriptor schemaType) {
         return types.apply(schemaType).all();
-    }
-
-    /**
-     * Returns a JSON Schema (draft-07) for editors. It accepts all that this codec writes, if the secrets are sealed.
-     *
-     * @param type the type of the message that a file holds
-     * @param elsewhere the fields that must not stand in the file, each by the proto names that lead to it from that type
-     * @return the schema, which refers to no other document
-     */
-    public JsonObject jsonSchema(Descriptor type, Collection<List<String>> elsewhere) {
-        return new JsonSchema(types.apply(type), secrets.apply(type)).of(type, elsewhere);
     }
 
     /**

@@ -30,35 +30,48 @@ import java.util.stream.Stream;
 
 /**
  * Generator of one JSON Schema (draft-07), by which an editor completes and checks a message. The schema accepts all that
- * {@link MessageWriter} writes, and the usual spellings that {@link MessageReader} reads.
+ * {@link JsonCodec} writes, if the secrets are sealed, and the usual spellings that it reads.
  *
  * <p>Editors propose the members in {@code properties}, but not those in {@code patternProperties}. So the former has the proto names, and
  * the latter all else that is allowed. A type below a secret field has a second definition, in which each text is sealed. Not thread-safe.
  */
-final class JsonSchema {
+public final class JsonSchema {
 
     private static final String SEALED = "-sealed";
+    private static final String URL_PREFIX = "type.googleapis.com/";
     private static final String OWN_MEMBERS = "^@(type|base64|unknown)$";
     private static final Set<String> NULLABLE = Set.of("google.protobuf.Value", "google.protobuf.NullValue");
 
-    private final JsonTypes types;
+    private final JsonCodec codec;
+    private final Descriptor top;
     private final Set<String> secrets;
     private final Map<String, JsonObject> definitions = new TreeMap<>();
 
     /** Definitions that are named and not written yet. A queue, since a chain of types can be longer than the stack. */
     private final Queue<Runnable> unwritten = new ArrayDeque<>();
 
-    /** @param secrets the full names of the secret fields */
-    JsonSchema(JsonTypes types, Set<String> secrets) {
-        this.types = types;
+    private JsonSchema(JsonCodec codec, Set<String> secrets, Descriptor top) {
+        this.codec = codec;
         this.secrets = secrets;
+        this.top = top;
     }
 
-    /** Returns the schema of a file, as {@link JsonCodec#jsonSchema} does. */
-    JsonObject of(Descriptor type, Collection<List<String>> elsewhere) {
+    /**
+     * Returns the schema of a file, which refers to no other document.
+     *
+     * @param secrets the full names of the secret fields
+     * @param type the type of the message that the file holds
+     * @param elsewhere the fields that must not stand in the file, each by the proto names that lead to it from that type
+     */
+    public static JsonObject of(
+            JsonCodec codec, Set<String> secrets, Descriptor type, Collection<List<String>> elsewhere) {
+        return new JsonSchema(codec, secrets, type).file(elsewhere);
+    }
+
+    private JsonObject file(Collection<List<String>> elsewhere) {
         JsonObject schema = object("$schema", new JsonPrimitive("http://json-schema.org/draft-07/schema#"));
-        message(type, false, elsewhere).asMap().forEach(schema::add);
-        if (JsonTypes.isObject(type)) {
+        message(top, false, elsewhere).asMap().forEach(schema::add);
+        if (JsonCodec.hasFieldsAsMembers(top)) {
             schema.addProperty("type", "object");
             // These members hold the anchors of a YAML file, or name this schema.
             schema.getAsJsonObject("patternProperties").add("^(x-|\\.|\\$schema$)", new JsonObject());
@@ -84,12 +97,12 @@ final class JsonSchema {
     }
 
     private JsonObject message(Descriptor type, boolean isSecret, Collection<List<String>> elsewhere) {
-        if (JsonTypes.isWrapper(type)) {
+        if (JsonCodec.isWrapper(type)) {
             FieldDescriptor value = type.findFieldByName("value");
             return orOpaque(isSecret && isSealable(value) ? sealed(value) : ScalarSchemas.of(value));
         }
         return switch (type.getFullName()) {
-            case JsonTypes.ANY -> any(isSecret);
+            case "google.protobuf.Any" -> any(isSecret);
             case "google.protobuf.Timestamp" -> ScalarSchemas.time();
             case "google.protobuf.Duration" -> ScalarSchemas.duration();
             case "google.protobuf.FieldMask" -> orOpaque(typed("string", "null"));
@@ -145,7 +158,7 @@ final class JsonSchema {
     private Stream<String> names(FieldDescriptor field) {
         return Stream.of(field.getName(), field.getJsonName())
                 .distinct()
-                .filter(name -> field.equals(types.field(field.getContainingType(), name)));
+                .filter(name -> field.equals(codec.field(field.getContainingType(), name)));
     }
 
     /** Returns a regular expression for a text, in the syntax that Java and JavaScript share. */
@@ -172,7 +185,7 @@ final class JsonSchema {
         JsonObject members = new JsonObject();
         names.stream()
                 .collect(Collectors.partitioningBy(
-                        name -> NULLABLE.contains(typeName(Objects.requireNonNull(types.field(type, name)))),
+                        name -> NULLABLE.contains(typeName(Objects.requireNonNull(codec.field(type, name)))),
                         Collectors.mapping(JsonSchema::quoted, Collectors.joining("|"))))
                 .forEach((isNullable, pattern) -> {
                     if (!pattern.isEmpty()) {
@@ -246,34 +259,34 @@ final class JsonSchema {
 
     /** Returns the schema of an Any, whose {@code @type} chooses its other members. */
     private JsonObject any(boolean isSecret) {
-        List<Descriptor> known = types.all().stream()
+        List<Descriptor> known = codec.anyTypes(top).stream()
                 .sorted(Comparator.comparing(Descriptor::getFullName))
                 .toList();
         JsonArray conditions = new JsonArray();
-        conditions.add(anyOf(required(OpaqueForm.TYPE), object("maxProperties", new JsonPrimitive(0))));
+        conditions.add(anyOf(required("@type"), object("maxProperties", new JsonPrimitive(0))));
         List<String> urls = new ArrayList<>();
         for (Descriptor type : known) {
-            urls.add(OpaqueForm.typeOf(type.getFullName()));
-            JsonObject isNamed = required(OpaqueForm.TYPE);
-            isNamed.add("properties", object(OpaqueForm.TYPE, pattern("/" + quoted(type.getFullName()) + "$")));
+            urls.add(URL_PREFIX + type.getFullName());
+            JsonObject isNamed = required("@type");
+            isNamed.add("properties", object("@type", pattern("/" + quoted(type.getFullName()) + "$")));
             JsonObject condition = object("if", isNamed);
             condition.add("then", packed(type, isSecret));
             conditions.add(condition);
         }
         // A type that the schema lacks needs its bytes. A URL of another host is not checked.
         JsonObject otherHost = pattern("/");
-        otherHost.add("not", pattern("^" + quoted(OpaqueForm.typeOf(""))));
+        otherHost.add("not", pattern("^" + quoted(URL_PREFIX)));
         JsonObject url = anyOf(object("enum", texts(urls)), otherHost);
         JsonObject schema = typed("object", "null");
-        schema.add("properties", object(OpaqueForm.TYPE, typed("string")));
-        schema.add("if", required(OpaqueForm.BYTES));
-        schema.add("else", object("properties", object(OpaqueForm.TYPE, url)));
+        schema.add("properties", object("@type", typed("string")));
+        schema.add("if", required("@base64"));
+        schema.add("else", object("properties", object("@type", url)));
         schema.add("allOf", conditions);
         return schema;
     }
 
     private JsonObject packed(Descriptor type, boolean isSecret) {
-        if (JsonTypes.isObject(type)) {
+        if (JsonCodec.hasFieldsAsMembers(type)) {
             return reference(type, isSecret);
         }
         JsonObject schema = object("properties", object("value", reference(type, isSecret)));

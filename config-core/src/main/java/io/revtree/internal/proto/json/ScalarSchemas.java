@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,7 +12,7 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * The parts of a {@link JsonSchema} for values without fields, in the spellings that {@link Scalars} and {@link WellKnownType} read. Each
+ * The parts of a {@link JsonSchema} for values without fields, in the spellings that the codec reads. Each
  * allows null, which leaves a field unset. The usual type stands first, because editors complete by it.
  */
 final class ScalarSchemas {
@@ -71,9 +70,7 @@ final class ScalarSchemas {
     /** Returns the schema of a secret, which is empty or a sealed text. */
     static JsonObject sealed(boolean isBytes) {
         // The prefix has a multiple of three bytes, so its base64 does not depend on the rest.
-        String prefix = isBytes
-                ? Scalars.json(ByteString.copyFromUtf8(SealedText.PREFIX)).getAsString()
-                : SealedText.PREFIX;
+        String prefix = isBytes ? SealedText.PREFIX_BASE64 : SealedText.PREFIX;
         JsonObject schema = matching("^(" + prefix + ".+)?$", "string", "null");
         schema.addProperty("description", "A secret. Write the text that revtree seal prints, never the plain value.");
         return schema;
@@ -102,7 +99,7 @@ final class ScalarSchemas {
         return orOpaque(schema);
     }
 
-    /** Lets a schema allow the {@link OpaqueForm} too, in a way that editors do not propose. */
+    /** Lets a schema allow a value by its type and bytes too, in a way that editors do not propose. */
     static JsonObject orOpaque(JsonObject schema) {
         JsonArray types = schema.getAsJsonArray("type");
         if (types == null) {

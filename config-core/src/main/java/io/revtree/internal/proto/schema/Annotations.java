@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * by its number and shape, whatever package declares it, and whether or not this program knows the declaration. An
  * option of another shape belongs to someone else.
  */
-final class Annotations {
+public final class Annotations {
 
     static final int CHILD_NODE = 7761772;
     static final int ACCESS = 7761773;
@@ -36,7 +36,7 @@ final class Annotations {
      * Returns the key fields of a field that is annotated as a child (an empty list for no key), or null for any other
      * field.
      */
-    static @Nullable List<String> childKey(FieldDescriptorProto field) {
+    public static @Nullable List<String> childKey(FieldDescriptorProto field) {
         byte[] options = field.getOptions().toByteArray();
         String key = null;
         WireCursor cursor = new WireCursor(options, 0, options.length);
@@ -66,12 +66,12 @@ final class Annotations {
     }
 
     /** Returns the number of the annotated access, or 0 if there is none. */
-    static long access(FieldDescriptorProto field) {
+    public static long access(FieldDescriptorProto field) {
         return number(field.getOptions().toByteArray(), ACCESS);
     }
 
     /** Returns the number of the annotated merge policy, or 0 if there is none. */
-    static long merge(DescriptorProto message) {
+    public static long merge(DescriptorProto message) {
         return number(message.getOptions().toByteArray(), MERGE);
     }
 
@@ -92,14 +92,14 @@ final class Annotations {
     }
 
     /** Returns the role that an access number stands for, or null if it is not valid. */
-    static @Nullable FieldRole role(long access) {
+    public static @Nullable FieldRole role(long access) {
         return access == 0
                 ? FieldRole.OWN
                 : access == 1 ? FieldRole.READ_ONLY : access == 2 ? FieldRole.REAL_TIME : null;
     }
 
     /** Returns the policy that a merge number stands for, or null if it is not valid. */
-    static @Nullable MergePolicy policy(long merge) {
+    public static @Nullable MergePolicy policy(long merge) {
         return merge == 0 ? MergePolicy.FIELDS : merge == 1 ? MergePolicy.ATOMIC : null;
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public final class CanonicalProtoFile {
 
-    static final String DESCRIPTOR_PROTO = "google/protobuf/descriptor.proto";
+    public static final String DESCRIPTOR_PROTO = "google/protobuf/descriptor.proto";
 
     private static final String DESCRIPTOR_TYPES = ".google.protobuf.";
 

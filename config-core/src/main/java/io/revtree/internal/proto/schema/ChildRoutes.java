@@ -1,10 +1,8 @@
 package io.revtree.internal.proto.schema;
 
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.internal.proto.wire.FieldRole;
+import io.revtree.internal.bridge.StoredFiles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,26 +20,12 @@ public final class ChildRoutes {
     /** A type, and the fields on the way to it that are not children. */
     private record Route(Descriptor type, List<FieldDescriptor> plain) {}
 
-    private final Set<String> children = new HashSet<>();
-    private final Set<String> realTime = new HashSet<>();
+    private final Set<String> children;
+    private final Set<String> realTime;
 
-    /** Reads the annotations in the stored files of a schema. */
-    public ChildRoutes(FileDescriptorSet files) {
-        SchemaFiles.messages(files).forEach((name, message) -> {
-            for (FieldDescriptorProto field : message.getFieldList()) {
-                if (Annotations.childKey(field) != null) {
-                    children.add(name + "." + field.getName());
-                }
-                if (Annotations.role(Annotations.access(field)) == FieldRole.REAL_TIME) {
-                    realTime.add(name + "." + field.getName());
-                }
-            }
-        });
-    }
-
-    /** Returns the full names of the fields that are declared as children, with or without an effect. */
-    public Set<String> declaredChildren() {
-        return Set.copyOf(children);
+    public ChildRoutes(StoredFiles files) {
+        this.children = files.childFields();
+        this.realTime = files.realTimeFields();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import io.revtree.internal.bridge.StoredFiles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -111,8 +112,8 @@ final class OptionDeclarations {
                 .filter(name -> option.users.stream()
                         .allMatch(each -> each.equals(name) || imported(each).anyMatch(name::equals)))
                 // A stored import of descriptor.proto marks the file that declared it at first, which is seldom a user.
-                .min(Comparator.comparing((String name) ->
-                                !file(name).getDependencyList().contains(CanonicalProtoFile.DESCRIPTOR_PROTO))
+                .min(Comparator.comparing(
+                                (String name) -> !file(name).getDependencyList().contains(StoredFiles.DESCRIPTOR_PROTO))
                         .thenComparing(option.users::contains)
                         .thenComparing(written::indexOf))
                 .orElse(user);

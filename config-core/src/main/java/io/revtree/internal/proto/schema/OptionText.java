@@ -15,6 +15,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.InvalidSchemaException;
+import io.revtree.internal.bridge.StoredFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +45,10 @@ final class OptionText {
     private final FileDescriptorSet all;
     private final Set<String> imports = new TreeSet<>();
     private final OptionDeclarations declarations;
-    private final RuleDeclarations rules;
+    private final StoredFiles storedFiles;
 
-    OptionText(String fileName, FileDescriptorSet all, OptionDeclarations declarations, RuleDeclarations rules) {
-        this.rules = rules;
+    OptionText(String fileName, FileDescriptorSet all, OptionDeclarations declarations, StoredFiles storedFiles) {
+        this.storedFiles = storedFiles;
         this.fileName = fileName;
         this.all = all;
         this.declarations = declarations;
@@ -144,13 +145,11 @@ final class OptionText {
             texts.add(known);
             return;
         }
-        for (OwnerOption option : OwnerOption.values()) {
-            String value = option.number == number && option.standsIn(options) ? option.decode(field) : null;
-            List<String> named = value == null ? List.of() : named(option, value);
-            if (!named.isEmpty()) {
-                texts.addAll(named);
-                return;
-            }
+        List<String> named = storedFiles.ownerOption(options, number, field, imports::add);
+        if (!named.isEmpty()) {
+            imports.remove(fileName);
+            texts.addAll(named);
+            return;
         }
         String extendee = options.getDescriptorForType().getName();
         List<String> values = new ArrayList<>();
@@ -168,20 +167,6 @@ final class OptionText {
             String name = declarations.use(fileName, extendee, number, value[0], values.size() > 1);
             texts.add("(" + name + ") = " + value[1]);
         }
-    }
-
-    /** Returns one of the owner's options by its name; nothing if the schema lacks its declaration. */
-    private List<String> named(OwnerOption option, String value) {
-        if (!option.isValueRule()) {
-            imports.add("revtree/rules.proto");
-            String text =
-                    option.form == OwnerOption.Form.BOOL ? String.valueOf(value.equals(OwnerOption.ON)) : quoted(value);
-            return List.of("(%s) = %s".formatted(option.fullName, text));
-        }
-        RuleText writer = new RuleText(rules);
-        List<String> texts = writer.of(option, value);
-        writer.imports().stream().filter(name -> !name.equals(fileName)).forEach(imports::add);
-        return texts;
     }
 
     /** Returns one of Revtree's annotations; null for another option, or a form that the annotation does not have. */
@@ -205,7 +190,9 @@ final class OptionText {
             }
             imports.add("revtree/options.proto");
             return "(revtree.child_node) = {"
-                    + (key.isEmpty() ? "" : "key: " + quoted(key.get(0).toStringUtf8()))
+                    + (key.isEmpty()
+                            ? ""
+                            : "key: " + StoredFiles.quoted(key.get(0).toStringUtf8()))
                     + "}";
         } catch (InvalidProtocolBufferException e) {
             return null;
@@ -219,15 +206,8 @@ final class OptionText {
         if (value instanceof EnumValueDescriptor named) {
             return named.getName();
         }
-        return field.getType() == FieldDescriptor.Type.STRING ? quoted((String) value) : String.valueOf(value);
-    }
-
-    /** Returns a text as a .proto file has it between quotes. */
-    static String quoted(String text) {
-        return '"'
-                + TextFormat.escapeDoubleQuotesAndBackslashes(text)
-                        .replace("\n", "\\n")
-                        .replace("\r", "\\r")
-                + '"';
+        return field.getType() == FieldDescriptor.Type.STRING
+                ? StoredFiles.quoted((String) value)
+                : String.valueOf(value);
     }
 }

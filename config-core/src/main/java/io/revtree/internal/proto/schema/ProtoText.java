@@ -14,6 +14,7 @@ import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import io.revtree.InvalidSchemaException;
+import io.revtree.internal.bridge.StoredFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,11 +53,11 @@ final class ProtoText {
      * @param all the files of the schema, and those that declare the features that they set
      */
     ProtoText(
-            FileDescriptorProto file, FileDescriptorSet all, OptionDeclarations declarations, RuleDeclarations rules) {
+            FileDescriptorProto file, FileDescriptorSet all, OptionDeclarations declarations, StoredFiles storedFiles) {
         this.file = file;
         this.isProto3 = file.getSyntax().equals("proto3");
         this.hasEdition = file.getSyntax().equals("editions");
-        this.options = new OptionText(file.getName(), all, declarations, rules);
+        this.options = new OptionText(file.getName(), all, declarations, storedFiles);
         this.declarations = declarations;
         file.getMessageTypeList().forEach(this::addInner);
         for (FileDescriptorProto each : all.getFileList()) {
@@ -125,12 +126,12 @@ final class ProtoText {
         file.getOptionDependencyList().forEach(name -> imports.putIfAbsent(name, "option "));
         options.imports().forEach(name -> imports.putIfAbsent(name, ""));
         if (declaresOptions) {
-            imports.putIfAbsent(CanonicalProtoFile.DESCRIPTOR_PROTO, "");
+            imports.putIfAbsent(StoredFiles.DESCRIPTOR_PROTO, "");
         }
         StringBuilder text = new StringBuilder();
         imports.forEach((name, modifier) -> text.append("import ")
                 .append(modifier)
-                .append(OptionText.quoted(name))
+                .append(StoredFiles.quoted(name))
                 .append(";\n"));
         return text.toString();
     }
@@ -229,7 +230,7 @@ final class ProtoText {
             brackets.add("default = " + defaultValue(field));
         }
         if (field.hasJsonName() && !field.hasExtendee()) {
-            brackets.add("json_name = " + OptionText.quoted(field.getJsonName()));
+            brackets.add("json_name = " + StoredFiles.quoted(field.getJsonName()));
         }
         brackets.addAll(options.of(field.getOptions()));
         String tail = " = " + field.getNumber() + bracketed(brackets);
@@ -285,7 +286,7 @@ final class ProtoText {
 
     private static String defaultValue(FieldDescriptorProto field) {
         return switch (field.getType()) {
-            case TYPE_STRING -> OptionText.quoted(field.getDefaultValue());
+            case TYPE_STRING -> StoredFiles.quoted(field.getDefaultValue());
             case TYPE_BYTES -> '"' + field.getDefaultValue() + '"'; // is escaped already
             default -> field.getDefaultValue();
         };
@@ -326,7 +327,7 @@ final class ProtoText {
                     + String.join(
                             ", ",
                             names.stream()
-                                    .map(name -> hasEdition ? name : OptionText.quoted(name))
+                                    .map(name -> hasEdition ? name : StoredFiles.quoted(name))
                                     .toList())
                     + ";");
         }

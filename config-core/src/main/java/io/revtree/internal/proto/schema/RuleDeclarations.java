@@ -39,7 +39,7 @@ public final class RuleDeclarations {
     private final FileDescriptorSet files;
     private volatile @Nullable Linked linked;
 
-    RuleDeclarations(FileDescriptorSet files) {
+    public RuleDeclarations(FileDescriptorSet files) {
         this.files = files;
     }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import com.google.protobuf.UnknownFieldSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,13 +14,33 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Writer of rules on values as people write them: {@code (buf.validate.field).uint32 = {gte: 1, lte: 4094}}. */
-final class RuleText {
+public final class RuleText {
 
     private final RuleDeclarations declarations;
     private final Set<String> imports = new TreeSet<>();
 
-    RuleText(RuleDeclarations declarations) {
+    public RuleText(RuleDeclarations declarations) {
         this.declarations = declarations;
+    }
+
+    /** Returns one of the owner's options as {@code name = value}; nothing for another option, or if its declaration is missing. */
+    public List<String> of(Message options, int number, UnknownFieldSet.Field field) {
+        for (OwnerOption option : OwnerOption.values()) {
+            String value = option.number == number && option.standsIn(options) ? option.decode(field) : null;
+            List<String> named =
+                    value == null ? List.of() : option.isValueRule() ? of(option, value) : ofRevtree(option, value);
+            if (!named.isEmpty()) {
+                return named;
+            }
+        }
+        return List.of();
+    }
+
+    private List<String> ofRevtree(OwnerOption option, String value) {
+        imports.add("revtree/rules.proto");
+        String text =
+                option.form == OwnerOption.Form.BOOL ? String.valueOf(value.equals(OwnerOption.ON)) : quoted(value);
+        return List.of("(%s) = %s".formatted(option.fullName, text));
     }
 
     /** Returns the options that make up a value, each as {@code name = value}; none if a declaration is missing. */
@@ -44,7 +65,7 @@ final class RuleText {
     }
 
     /** Returns the files that declare the names in the texts. */
-    Set<String> imports() {
+    public Set<String> imports() {
         return imports;
     }
 
@@ -73,7 +94,7 @@ final class RuleText {
             return list.stream().map(each -> text(of, each)).collect(Collectors.joining(", ", "[", "]"));
         }
         return switch (of.getType()) {
-            case STRING -> OptionText.quoted((String) value);
+            case STRING -> quoted((String) value);
             case BYTES -> '"' + TextFormat.escapeBytes((ByteString) value) + '"';
             case UINT32, FIXED32 -> Integer.toUnsignedString((Integer) value);
             case UINT64, FIXED64 -> Long.toUnsignedString((Long) value);
@@ -87,5 +108,14 @@ final class RuleText {
     private static int rank(FieldDescriptor field) {
         FieldDescriptor upper = field.getContainingType().findFieldByName("lt");
         return upper != null && field.getName().matches("gte?") ? 2 * upper.getNumber() - 1 : 2 * field.getNumber();
+    }
+
+    /** Returns a text as a .proto file has it between quotes. */
+    public static String quoted(String text) {
+        return '"'
+                + TextFormat.escapeDoubleQuotesAndBackslashes(text)
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                + '"';
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Conversion of a schema to the list of proto file descriptors that is stored, and back. Generated classes, descriptor
  * sets and stored schemas of the same protos result in the same files, in the same order.
  */
-final class SchemaFiles {
+public final class SchemaFiles {
 
     private SchemaFiles() {}
 
@@ -135,7 +135,7 @@ final class SchemaFiles {
     }
 
     /** Returns all messages in the files by their full names; the first one of each name. */
-    static Map<String, DescriptorProto> messages(FileDescriptorSet files) {
+    public static Map<String, DescriptorProto> messages(FileDescriptorSet files) {
         Map<String, DescriptorProto> messages = new LinkedHashMap<>();
         for (FileDescriptorProto file : files.getFileList()) {
             String prefix = file.getPackage().isEmpty() ? "" : file.getPackage() + ".";

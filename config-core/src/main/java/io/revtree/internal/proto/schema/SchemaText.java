@@ -3,6 +3,7 @@ package io.revtree.internal.proto.schema;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.InvalidSchemaException;
+import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.options.MergeOuterClass;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
@@ -34,7 +35,7 @@ public final class SchemaText {
     private final List<String> stored;
     private final Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
     private final FileDescriptorSet visible;
-    private final RuleDeclarations rules;
+    private final StoredFiles storedFiles;
 
     /**
      * Creates the text of a schema.
@@ -43,8 +44,8 @@ public final class SchemaText {
      * @param known further files, which declare features of languages
      */
     public SchemaText(FileDescriptorSet schema, FileDescriptorSet known) {
-        schema.getFileList().forEach(file -> files.put(file.getName(), RuleDeclarations.restored(file)));
-        rules = new RuleDeclarations(schema);
+        schema.getFileList().forEach(file -> files.put(file.getName(), StoredFiles.restored(file)));
+        storedFiles = new StoredFiles(schema);
         stored = List.copyOf(files.keySet());
         ANNOTATION_FILES.forEach(own -> files.merge(own.getName(), own, SchemaText::withDeclarations));
         visible = schema.toBuilder().mergeFrom(known).build();
@@ -52,8 +53,8 @@ public final class SchemaText {
 
     private static FileDescriptorProto withDeclarations(FileDescriptorProto stored, FileDescriptorProto own) {
         FileDescriptorProto.Builder whole = stored.toBuilder().addAllExtension(own.getExtensionList());
-        if (!stored.getDependencyList().contains(CanonicalProtoFile.DESCRIPTOR_PROTO)) {
-            whole.addDependency(CanonicalProtoFile.DESCRIPTOR_PROTO);
+        if (!stored.getDependencyList().contains(StoredFiles.DESCRIPTOR_PROTO)) {
+            whole.addDependency(StoredFiles.DESCRIPTOR_PROTO);
         }
         return whole.build();
     }
@@ -67,7 +68,7 @@ public final class SchemaText {
         Set<String> names = new LinkedHashSet<>(stored);
         OptionDeclarations scratch = new OptionDeclarations(files, List.of());
         for (String name : stored) {
-            ProtoText writer = new ProtoText(file(name), visible, scratch, rules);
+            ProtoText writer = new ProtoText(file(name), visible, scratch, storedFiles);
             writer.text();
             names.addAll(writer.annotationFiles());
         }
@@ -82,12 +83,12 @@ public final class SchemaText {
      */
     public Map<String, String> of(Collection<String> names) {
         OptionDeclarations declarations = new OptionDeclarations(files, names);
-        names.forEach(
-                name -> new ProtoText(file(name), visible, declarations, rules).text()); // finds the users of options
+        names.forEach(name ->
+                new ProtoText(file(name), visible, declarations, storedFiles).text()); // finds the users of options
         Map<String, String> texts = new LinkedHashMap<>();
         files.forEach((name, file) -> {
             if (names.contains(name)) {
-                texts.put(name, new ProtoText(file, visible, declarations, rules).text());
+                texts.put(name, new ProtoText(file, visible, declarations, storedFiles).text());
             }
         });
         return texts;

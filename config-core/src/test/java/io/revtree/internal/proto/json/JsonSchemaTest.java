@@ -22,6 +22,7 @@ import io.revtree.sample.old.Old;
 import io.revtree.sample.wellknown.Pump;
 import io.revtree.sample.wellknown.WellKnown;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,15 +39,17 @@ class JsonSchemaTest {
 
     private static final Descriptor TYPE = WellKnown.getDescriptor();
     private static final JsonCodec CODEC = new JsonCodec(TYPE);
-    private static final Schema PLAIN = schemaOf(CODEC, TYPE, List.of());
+    private static final Schema PLAIN = schemaOf(CODEC, Set.of(), TYPE, List.of());
     private static final Schema SECRET = schemaOf(
-            CODEC.withSecrets(type ->
-                    TYPE.getFields().stream().map(field -> field.getFullName()).collect(Collectors.toSet())),
+            CODEC,
+            TYPE.getFields().stream().map(field -> field.getFullName()).collect(Collectors.toSet()),
             TYPE,
             List.of());
 
-    private static Schema schemaOf(JsonCodec codec, Descriptor type, List<List<String>> elsewhere) {
-        return VALIDATORS.getSchema(codec.jsonSchema(type, elsewhere).toString());
+    private static Schema schemaOf(
+            JsonCodec codec, Set<String> secrets, Descriptor type, List<List<String>> elsewhere) {
+        return VALIDATORS.getSchema(
+                JsonSchema.of(codec, secrets, type, elsewhere).toString());
     }
 
     private static List<?> errors(Schema schema, String json) {
@@ -70,7 +73,7 @@ class JsonSchemaTest {
     @MethodSource("prototypes")
     void everyWrittenMessageIsValid(Message prototype) {
         JsonCodec codec = new JsonCodec(prototype.getDescriptorForType());
-        Schema schema = schemaOf(codec, prototype.getDescriptorForType(), List.of());
+        Schema schema = schemaOf(codec, Set.of(), prototype.getDescriptorForType(), List.of());
         List<Message> packed = List.of(
                 prototype,
                 Struct.getDefaultInstance(),
@@ -90,7 +93,8 @@ class JsonSchemaTest {
         // The validator has this document in its jar.
         Schema draft = VALIDATORS.getSchema(SchemaLocation.of("http://json-schema.org/draft-07/schema#"));
 
-        assertThat(draft.validate(CODEC.jsonSchema(TYPE, List.of()).toString(), InputFormat.JSON))
+        assertThat(draft.validate(
+                        JsonSchema.of(CODEC, Set.of(), TYPE, List.of()).toString(), InputFormat.JSON))
                 .isEmpty();
     }
 
@@ -171,7 +175,7 @@ class JsonSchemaTest {
 
     @Test
     void aFieldThatStandsElsewhereIsInvalidAtItsPlaceAlone() {
-        Schema schema = schemaOf(CODEC, Pump.getDescriptor(), List.of(List.of("backup", "kind")));
+        Schema schema = schemaOf(CODEC, Set.of(), Pump.getDescriptor(), List.of(List.of("backup", "kind")));
 
         assertThat(errors(schema, "{'kind': 'a', 'backup': {'backup': {'kind': 'a'}}}"))
                 .isEmpty();

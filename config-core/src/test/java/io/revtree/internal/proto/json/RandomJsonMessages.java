@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Messages of any type with random content: what protobuf's JSON can say, or odd things among it too. */
-final class RandomJsonMessages {
+public final class RandomJsonMessages {
 
     private static final int DEPTH_MAX = 3;
 
@@ -31,13 +31,13 @@ final class RandomJsonMessages {
     private final List<Message> packed;
 
     /** An Any holds one of {@code packed}, with other content. */
-    RandomJsonMessages(long seed, boolean odd, List<Message> packed) {
+    public RandomJsonMessages(long seed, boolean odd, List<Message> packed) {
         this.random = new Random(seed);
         this.odd = odd;
         this.packed = packed;
     }
 
-    Message message(Message prototype) {
+    public Message message(Message prototype) {
         return message(prototype.newBuilderForType(), 0);
     }
 
