@@ -10,7 +10,7 @@ import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaSources;
-import io.revtree.internal.proto.schema.SchemaText;
+import io.revtree.service.proto.SchemaText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

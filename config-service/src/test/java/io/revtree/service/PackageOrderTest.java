@@ -23,6 +23,7 @@ class PackageOrderTest {
     private static final List<String> ORDER = List.of(
             "io.revtree.service.net",
             "io.revtree.service.yaml",
+            "io.revtree.service.proto",
             "io.revtree.service.request",
             "io.revtree.service.value",
             ACCESS,

@@ -5,7 +5,6 @@ import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.bridge.StoredFiles;
-import io.revtree.internal.proto.schema.ChildRoutes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

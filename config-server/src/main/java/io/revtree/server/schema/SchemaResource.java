@@ -2,10 +2,10 @@ package io.revtree.server.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
-import io.revtree.internal.proto.schema.SchemaText;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Reply;
+import io.revtree.service.proto.SchemaText;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;

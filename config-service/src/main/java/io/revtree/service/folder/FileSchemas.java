@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.proto.json.JsonSchema;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.Text;
 import java.io.File;

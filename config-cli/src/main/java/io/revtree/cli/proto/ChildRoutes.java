@@ -1,4 +1,4 @@
-package io.revtree.internal.proto.schema;
+package io.revtree.cli.proto;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The ways from the root of a schema to its message types. A declared child has an effect only if children lead all the
  * way to the message that has it.
  */
-public final class ChildRoutes {
+final class ChildRoutes {
 
     /** A type, and the fields on the way to it that are not children. */
     private record Route(Descriptor type, List<FieldDescriptor> plain) {}
@@ -23,7 +23,7 @@ public final class ChildRoutes {
     private final Set<String> children;
     private final Set<String> realTime;
 
-    public ChildRoutes(StoredFiles files) {
+    ChildRoutes(StoredFiles files) {
         this.children = files.childFields();
         this.realTime = files.realTimeFields();
     }
@@ -34,7 +34,8 @@ public final class ChildRoutes {
      * @param type the full name of a message
      * @return the fields from the root downwards; empty if it is a node, null if no children can lead to it
      */
-    public @Nullable List<FieldDescriptor> plainFields(Descriptor root, String type) {
+    @Nullable
+    List<FieldDescriptor> plainFields(Descriptor root, String type) {
         Set<String> visited = new HashSet<>();
         Deque<Route> open = new ArrayDeque<>(List.of(new Route(root, List.of())));
         while (!open.isEmpty()) {

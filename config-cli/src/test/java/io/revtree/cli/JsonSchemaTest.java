@@ -1,4 +1,4 @@
-package io.revtree.internal.proto.json;
+package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,11 +16,15 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.revtree.Rounds;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.RandomJsonMessages;
 import io.revtree.sample.Everything;
 import io.revtree.sample.edition.Modern;
 import io.revtree.sample.old.Old;
 import io.revtree.sample.wellknown.Pump;
 import io.revtree.sample.wellknown.WellKnown;
+import io.revtree.service.folder.JsonSchema;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
-package io.revtree.internal.proto.json;
+package io.revtree.service.folder;
 
-import static io.revtree.internal.proto.json.ScalarSchemas.anyOf;
-import static io.revtree.internal.proto.json.ScalarSchemas.object;
-import static io.revtree.internal.proto.json.ScalarSchemas.orOpaque;
-import static io.revtree.internal.proto.json.ScalarSchemas.texts;
-import static io.revtree.internal.proto.json.ScalarSchemas.typed;
+import static io.revtree.service.folder.ScalarSchemas.anyOf;
+import static io.revtree.service.folder.ScalarSchemas.object;
+import static io.revtree.service.folder.ScalarSchemas.orOpaque;
+import static io.revtree.service.folder.ScalarSchemas.texts;
+import static io.revtree.service.folder.ScalarSchemas.typed;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -13,6 +13,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Value;
+import io.revtree.internal.proto.json.JsonCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

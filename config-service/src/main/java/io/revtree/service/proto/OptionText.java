@@ -1,4 +1,4 @@
-package io.revtree.internal.proto.schema;
+package io.revtree.service.proto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;

@@ -1,4 +1,4 @@
-package io.revtree.internal.proto.json;
+package io.revtree.service.folder;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
