@@ -2,7 +2,7 @@ package io.revtree;
 
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.history.watch.PatternTrie;
+import io.revtree.internal.history.watch.WatchedPatterns;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ChangeLines;
 import io.revtree.internal.proto.value.LeafDiff;
@@ -216,7 +216,7 @@ public final class ConfigDiff {
      * @throws InvalidPathException if the pattern is malformed
      */
     public List<ConfigChange> changes(String pattern) {
-        return PatternTrie.changes(PathPattern.parse(pattern), from, to);
+        return WatchedPatterns.changes(PathPattern.parse(pattern), from, to);
     }
 
     /**

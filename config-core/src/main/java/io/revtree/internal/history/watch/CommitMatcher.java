@@ -32,7 +32,7 @@ final class CommitMatcher {
     private final WatchReports reports;
     private final ListenerPositions positions;
     private final Consumer<List<ListenerRegistration>> deliveries;
-    private final PatternTrie patterns = new PatternTrie();
+    private final WatchedPatterns patterns = new WatchedPatterns();
     private final List<ListenerRegistration> gathered = new ArrayList<>();
     private long entryCount;
 

@@ -119,7 +119,7 @@ final class Delivery implements Runnable {
     }
 
     private List<ConfigChange> changes(CommitObject from, Tree to) {
-        return PatternTrie.changes(registration.pattern(), repository.tree(from), to);
+        return WatchedPatterns.changes(registration.pattern(), repository.tree(from), to);
     }
 
     private void callIfChanged(List<ConfigChange> changes, FeedEvent event, FeedPosition reached) {

@@ -31,7 +31,7 @@ public final class PatternHistory {
                         repository.commits().firstParents(newest),
                         commit -> repository.context(commit.schema()),
                         (before, after) ->
-                                PatternTrie.changes(pattern, before, after).isEmpty())
+                                WatchedPatterns.changes(pattern, before, after).isEmpty())
                 .<@Nullable FeedEvent>map(this::event)
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull);
@@ -44,7 +44,7 @@ public final class PatternHistory {
         }
         Tree after = repository.tree(commit);
         Tree before = parent == null ? after.emptied() : repository.ancestor(parent, after);
-        List<ConfigChange> changes = repository.reading(commit, () -> PatternTrie.changes(pattern, before, after));
+        List<ConfigChange> changes = repository.reading(commit, () -> WatchedPatterns.changes(pattern, before, after));
         if (changes.isEmpty()) {
             return null;
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a trie of many patterns matches the same changes as each pattern alone. */
-class PatternTrieTest {
+class WatchedPatternsTest {
 
     private static final List<String> SEGMENTS = List.of("*", "**", "devices", "ports", "health", "a", "b", "1", "2");
 
@@ -59,7 +59,7 @@ class PatternTrieTest {
 
     @Test
     void removingAPatternLeavesOthersWithTheSamePrefix() {
-        PatternTrie patterns = new PatternTrie();
+        WatchedPatterns patterns = new WatchedPatterns();
         List<String> texts = List.of("/", "/**", "/a", "/a/*", "/a/**", "/a/**/b", "/*/b");
         List<WatchedPattern> watchedPatterns = texts.stream()
                 .map(text -> patterns.add(PathPattern.parse(text), 0))

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Trie of watched patterns. It compares two trees once for all patterns, and only in the subtrees that a pattern can
  * match. For one thread at a time.
  */
-public final class PatternTrie {
+public final class WatchedPatterns {
 
     private final PatternNode root = new PatternNode(false);
 
-    PatternTrie() {}
+    WatchedPatterns() {}
 
     /**
      * Returns the watched pattern for this one, and adds it if there is none.
@@ -89,7 +89,7 @@ public final class PatternTrie {
 
     /** Returns the changes between two trees that match one pattern, in path order. */
     public static List<ConfigChange> changes(PathPattern pattern, Tree from, Tree to) {
-        PatternTrie alone = new PatternTrie();
+        WatchedPatterns alone = new WatchedPatterns();
         alone.add(pattern, 0);
         TreeContext common = TreeDiff.commonContext(from, to);
         return TreeDiff.changes(
