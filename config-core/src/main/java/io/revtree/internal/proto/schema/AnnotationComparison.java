@@ -1,56 +1,42 @@
 package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Comparison of two schemas with the same fields, for what they say beyond types and names: whether a field can be
  * unset, its access, and how a message merges. Used once.
  */
-final class AnnotationComparison {
+final class AnnotationComparison extends SchemaWalk {
 
-    private final Map<String, DescriptorProto> mine;
-    private final Map<String, DescriptorProto> theirs;
-    private final Set<String> compared = new HashSet<>();
+    private final SchemaTypes mine;
+    private final SchemaTypes theirs;
     private boolean more;
     private boolean less;
 
     private AnnotationComparison(TreeSchema one, TreeSchema other) {
-        mine = SchemaFiles.messages(one.files());
-        theirs = SchemaFiles.messages(other.files());
+        mine = one.types;
+        theirs = other.types;
     }
 
     /** Returns whether {@code one} says all that {@code other} says, and more. */
     static boolean saysMore(TreeSchema one, TreeSchema other) {
         AnnotationComparison detail = new AnnotationComparison(one, other);
-        detail.compare(one.root().descriptor(), other.root().descriptor());
+        detail.walk(one.root().descriptor(), other.root().descriptor());
         return detail.more && !detail.less;
     }
 
-    private void compare(Descriptor one, Descriptor other) {
-        if (!compared.add(one.getFullName() + " " + other.getFullName())) {
-            return;
-        }
-        DescriptorProto my = mine.get(one.getFullName());
-        DescriptorProto their = theirs.get(other.getFullName());
-        compare(my == null ? 0 : Annotations.merge(my), their == null ? 0 : Annotations.merge(their));
-        for (FieldDescriptor field : one.getFields()) {
-            FieldDescriptor there = other.findFieldByNumber(field.getNumber());
-            if (there == null) {
-                continue;
-            }
-            compare(field.hasPresence() ? 1 : 0, there.hasPresence() ? 1 : 0);
-            compare(access(my, field), access(their, there));
-            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-                compare(field.getMessageType(), there.getMessageType());
-            }
-        }
+    @Override
+    protected void messages(Descriptor one, Descriptor other) {
+        compare(merge(mine, one), merge(theirs, other));
+    }
+
+    @Override
+    protected boolean fields(FieldDescriptor one, FieldDescriptor other) {
+        compare(one.hasPresence() ? 1 : 0, other.hasPresence() ? 1 : 0);
+        compare(Annotations.access(mine.declared(one)), Annotations.access(theirs.declared(other)));
+        return true;
     }
 
     /** Compares two annotated values, where 0 means no annotation. */
@@ -61,14 +47,8 @@ final class AnnotationComparison {
         }
     }
 
-    private static long access(@Nullable DescriptorProto message, FieldDescriptor field) {
-        if (message != null) {
-            for (FieldDescriptorProto declared : message.getFieldList()) {
-                if (declared.getNumber() == field.getNumber()) {
-                    return Annotations.access(declared);
-                }
-            }
-        }
-        return 0;
+    private static long merge(SchemaTypes types, Descriptor type) {
+        return Annotations.merge(
+                types.annotated().getOrDefault(type.getFullName(), DescriptorProto.getDefaultInstance()));
     }
 }

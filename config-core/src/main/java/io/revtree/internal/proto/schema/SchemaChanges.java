@@ -27,13 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * List of what a newer version of a schema adds, renames and removes, for people. Fields are matched by number from the
- * root down, and other messages by name. Used once.
+ * root down, and other messages by name. The newer version comes first in the walk, so the lines have its order. Used once.
  */
-final class SchemaChanges {
+final class SchemaChanges extends SchemaWalk {
 
     private final Map<String, DescriptorProto> before;
     private final Map<String, DescriptorProto> after;
-    private final Set<String> compared = new HashSet<>();
     private final Set<String> matchedBefore = new HashSet<>();
     private final Set<String> matchedAfter = new HashSet<>();
     private final List<SchemaChange> lines = new ArrayList<>();
@@ -60,12 +59,12 @@ final class SchemaChanges {
     static List<SchemaChange> between(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
         SchemaChanges changes = new SchemaChanges(older, newer);
         changes.lines.addAll(ownerOptions);
-        changes.messages(older.root().descriptor(), newer.root().descriptor());
+        changes.walk(newer.root().descriptor(), older.root().descriptor());
         Map<String, Descriptor> types = newer.messageTypes();
         older.messageTypes().forEach((name, type) -> {
             Descriptor now = types.get(name);
             if (now != null && !changes.matchedBefore.contains(name) && !changes.matchedAfter.contains(name)) {
-                changes.messages(type, now);
+                changes.walk(now, type);
             }
         });
         changes.unmatched(changes.after, changes.matchedAfter, "+");
@@ -130,10 +129,8 @@ final class SchemaChanges {
         });
     }
 
-    private void messages(Descriptor older, Descriptor newer) {
-        if (!compared.add("%s %s".formatted(older.getFullName(), newer.getFullName()))) {
-            return;
-        }
+    @Override
+    protected void messages(Descriptor newer, Descriptor older) {
         matchedBefore.add(older.getFullName());
         matchedAfter.add(newer.getFullName());
         if (!older.getFullName().equals(newer.getFullName())
@@ -156,19 +153,16 @@ final class SchemaChanges {
                             was.toProto().getOptions(),
                             oneof.toProto().getOptions()));
         }
-        for (FieldDescriptor field : newer.getFields()) {
-            FieldDescriptor was = older.findFieldByNumber(field.getNumber());
-            if (was == null) {
-                add("+ " + described(field, after));
-            } else {
-                fields(was, field);
-            }
-        }
-        for (FieldDescriptor field : older.getFields()) {
-            if (newer.findFieldByNumber(field.getNumber()) == null) {
-                add("- " + described(field, before));
-            }
-        }
+    }
+
+    @Override
+    protected void onlyInFirst(FieldDescriptor added) {
+        add("+ " + described(added, after));
+    }
+
+    @Override
+    protected void onlyInSecond(FieldDescriptor removed) {
+        add("- " + described(removed, before));
     }
 
     private static String merge(Descriptor type, Map<String, DescriptorProto> messages) {
@@ -176,7 +170,8 @@ final class SchemaChanges {
         return String.valueOf(message == null ? MergePolicy.FIELDS : Annotations.policy(Annotations.merge(message)));
     }
 
-    private void fields(FieldDescriptor was, FieldDescriptor now) {
+    @Override
+    protected boolean fields(FieldDescriptor now, FieldDescriptor was) {
         String old = described(was, before);
         String described = described(now, after);
         if (!was.getName().equals(now.getName())) {
@@ -193,20 +188,11 @@ final class SchemaChanges {
         if (declared != null && declaredNow != null) {
             options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow);
         }
-        if (was.getJavaType() != now.getJavaType()) {
-            return;
-        }
-        if (now.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-            messages(was.getMessageType(), now.getMessageType());
-        } else if (now.getJavaType() == FieldDescriptor.JavaType.ENUM) {
-            enums(was.getEnumType(), now.getEnumType());
-        }
+        return true;
     }
 
-    private void enums(EnumDescriptor older, EnumDescriptor newer) {
-        if (!compared.add("%s %s".formatted(older.getFullName(), newer.getFullName()))) {
-            return;
-        }
+    @Override
+    protected void enums(EnumDescriptor newer, EnumDescriptor older) {
         options.compare(
                 "enum " + newer.getFullName(),
                 older.toProto().getOptions(),

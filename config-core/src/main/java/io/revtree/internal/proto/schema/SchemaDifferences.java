@@ -1,6 +1,5 @@
 package io.revtree.internal.proto.schema;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.internal.proto.wire.FieldRole;
 import java.util.ArrayList;
@@ -13,10 +12,12 @@ import java.util.Set;
  * Comparison of the meaning that two schemas give to their common fields, matched by number. Missing fields and other
  * names are not differences, because that is how protos evolve. Used once.
  */
-final class SchemaDifferences {
+final class SchemaDifferences extends SchemaWalk {
 
     private final List<String> differences = new ArrayList<>();
-    private final Set<String> compared = new HashSet<>();
+
+    /** Nodes are noted apart from the walk, since the same type has no children where a plain field holds it. */
+    private final Set<List<NodeType>> comparedNodes = new HashSet<>();
 
     private final String storedSide;
     private final String programSide;
@@ -37,7 +38,7 @@ final class SchemaDifferences {
     }
 
     private void nodes(NodeType stored, NodeType program) {
-        if (!compared.add("node %s %s".formatted(stored.fullName(), program.fullName()))) {
+        if (!comparedNodes.add(List.of(stored, program))) {
             return;
         }
         for (FieldDescriptor field : stored.descriptor().getFields()) {
@@ -55,7 +56,7 @@ final class SchemaDifferences {
             } else if (childNow != null) {
                 differ(field, "a plain field", "a child");
             } else {
-                fields(field, now);
+                walk(field, now);
             }
         }
     }
@@ -79,27 +80,15 @@ final class SchemaDifferences {
         };
     }
 
-    private void plain(Descriptor stored, Descriptor program) {
-        if (!compared.add("plain %s %s".formatted(stored.getFullName(), program.getFullName()))) {
-            return;
-        }
-        for (FieldDescriptor field : stored.getFields()) {
-            FieldDescriptor now = program.findFieldByNumber(field.getNumber());
-            if (now != null) {
-                fields(field, now);
-            }
-        }
-    }
-
-    private void fields(FieldDescriptor stored, FieldDescriptor program) {
+    @Override
+    protected boolean fields(FieldDescriptor stored, FieldDescriptor program) {
         boolean isSame = stored.getType() == program.getType()
                 && stored.isRepeated() == program.isRepeated()
                 && stored.isMapField() == program.isMapField();
         if (!isSame) {
             differ(stored, described(stored), described(program));
-        } else if (stored.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-            plain(stored.getMessageType(), program.getMessageType());
         }
+        return isSame;
     }
 
     private static String described(FieldDescriptor field) {

@@ -5,17 +5,14 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Comparison that finds the fields and enum values of one schema that another one lacks, as far as they are reachable
  * from the root. Used once.
  */
-final class SchemaExtension {
+final class SchemaExtension extends SchemaWalk {
 
-    private final Set<String> compared = new HashSet<>();
     private final List<String> missing = new ArrayList<>();
 
     private SchemaExtension() {}
@@ -31,30 +28,25 @@ final class SchemaExtension {
     /** Does the same for two versions of any message type. */
     static List<String> missing(Descriptor newer, Descriptor older) {
         SchemaExtension extension = new SchemaExtension();
-        extension.compare(newer, older);
+        extension.walk(older, newer);
         return extension.missing;
     }
 
-    private void compare(Descriptor newer, Descriptor older) {
-        if (!compared.add("%s %s".formatted(newer.getFullName(), older.getFullName()))) {
-            return;
-        }
-        for (FieldDescriptor field : older.getFields()) {
-            FieldDescriptor now = newer.findFieldByNumber(field.getNumber());
-            if (now == null || now.getJavaType() != field.getJavaType()) {
-                missing.add("%s = %s".formatted(field.getFullName(), field.getNumber()));
-            } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-                compare(now.getMessageType(), field.getMessageType());
-            } else if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
-                compare(now.getEnumType(), field.getEnumType());
-            }
-        }
+    @Override
+    protected void onlyInFirst(FieldDescriptor field) {
+        missing.add("%s = %s".formatted(field.getFullName(), field.getNumber()));
     }
 
-    private void compare(EnumDescriptor newer, EnumDescriptor older) {
-        if (!compared.add("%s %s".formatted(newer.getFullName(), older.getFullName()))) {
-            return;
+    @Override
+    protected boolean fields(FieldDescriptor older, FieldDescriptor newer) {
+        if (older.getJavaType() != newer.getJavaType()) {
+            onlyInFirst(older);
         }
+        return true;
+    }
+
+    @Override
+    protected void enums(EnumDescriptor older, EnumDescriptor newer) {
         for (EnumValueDescriptor value : older.getValues()) {
             if (newer.findValueByNumber(value.getNumber()) == null) {
                 missing.add("%s.%s = %s".formatted(older.getFullName(), value.getName(), value.getNumber()));

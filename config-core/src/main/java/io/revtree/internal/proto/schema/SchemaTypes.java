@@ -94,7 +94,8 @@ record SchemaTypes(
         return !field.isRepeated() && KeyKind.of(field) != null && !isRealTime(field);
     }
 
-    private FieldDescriptorProto declared(FieldDescriptor field) {
+    /** Returns a field with its annotations; empty for one of a type that only an Any holds. */
+    FieldDescriptorProto declared(FieldDescriptor field) {
         DescriptorProto message = annotated.get(field.getContainingType().getFullName());
         return message == null ? FieldDescriptorProto.getDefaultInstance() : message.getField(field.getIndex());
     }
@@ -135,26 +136,16 @@ record SchemaTypes(
      */
     Map<String, Set<Descriptor>> successorsIn(SchemaTypes other) {
         Map<String, Set<Descriptor>> successors = new TreeMap<>();
-        Deque<Map.Entry<Descriptor, Descriptor>> open = new ArrayDeque<>();
-        byName.forEach((name, type) -> {
-            Descriptor same = other.byName.get(name);
-            if (same != null) {
-                open.add(Map.entry(type, same));
+        new SchemaWalk() {
+            // Two successors can have one name, if a type for an Any is hidden by an imported one.
+            @Override
+            protected boolean isFirstVisit(GenericDescriptor type, GenericDescriptor there) {
+                return there instanceof Descriptor message
+                        && successors
+                                .computeIfAbsent(type.getFullName(), name -> new LinkedHashSet<>())
+                                .add(message);
             }
-        });
-        while (!open.isEmpty()) {
-            Map.Entry<Descriptor, Descriptor> pair = open.remove();
-            if (successors
-                    .computeIfAbsent(pair.getKey().getFullName(), name -> new LinkedHashSet<>())
-                    .add(pair.getValue())) {
-                for (FieldDescriptor field : pair.getKey().getFields()) {
-                    FieldDescriptor there = pair.getValue().findFieldByNumber(field.getNumber());
-                    if (there != null && isMessage(field) && isMessage(there)) {
-                        open.add(Map.entry(field.getMessageType(), there.getMessageType()));
-                    }
-                }
-            }
-        }
+        }.walkByName(byName, other.byName);
         return successors;
     }
 
