@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A field whose values are nodes of their own: a single child or a container. Immutable. */
+/** A field whose values are nodes of their own: a single child or a container. Thread-safe; only its names grow. */
 public final class ChildField {
 
     /** Cardinality and addressing of a field's children. */
@@ -22,14 +22,15 @@ public final class ChildField {
     }
 
     private final FieldDescriptor descriptor;
-    private final KeyShape key;
     private final NodeType type;
     private final Form form;
-    private volatile List<String> otherNames = List.of();
+    private volatile KeyShape key;
+    private volatile List<String> names;
 
     ChildField(FieldDescriptor descriptor, KeyShape key, NodeType type) {
         this.descriptor = descriptor;
         this.key = key;
+        this.names = List.of(descriptor.getName());
         this.type = type;
         this.form = descriptor.isRepeated() ? key.isPosition() ? Form.LISTED : Form.KEYED : Form.SINGLE;
     }
@@ -50,33 +51,30 @@ public final class ChildField {
     }
 
     /**
-     * Returns the names that the field has in other schemas that this process has used. Paths, patterns and hooks with
-     * such a name go on working after a renaming.
+     * Returns the field's name, and then those that it has in other schemas that this process has used. Paths, patterns and hooks
+     * with such a name go on working after a renaming.
      */
-    public List<String> otherNames() {
-        return otherNames;
+    public List<String> names() {
+        return names;
     }
 
-    /** Adds another name. For one thread at a time. */
-    void addOtherName(String name) {
-        if (!otherNames.contains(name)) {
-            otherNames = Stream.concat(otherNames.stream(), Stream.of(name)).toList();
-        }
-    }
-
-    /** Returns whether a segment of a path names this field. */
-    public boolean isNamed(String segment) {
-        return name().equals(segment) || otherNames.contains(segment);
+    /** Adds the names of another version of this field and of its keys, unless they are taken. For one thread at a time. */
+    void rememberNamesOf(ChildField other) {
+        Stream<String> free = other.names.stream()
+                .filter(name -> descriptor.getContainingType().findFieldByName(name) == null);
+        names = Stream.concat(names.stream(), free).distinct().toList();
+        key = key.withNamesOf(other.key);
     }
 
     /** Returns what a look-up finds under the field's name, or else under one of its other names; null for nothing. */
     public <T> @Nullable T lookUp(Function<String, @Nullable T> byName) {
-        T found = byName.apply(name());
-        List<String> others = otherNames;
-        for (int i = 0; found == null && i < others.size(); i++) {
-            found = byName.apply(others.get(i));
+        for (String name : names) {
+            T found = byName.apply(name);
+            if (found != null) {
+                return found;
+            }
         }
-        return found;
+        return null;
     }
 
     /** Returns how many children the field has, and how they are addressed. */

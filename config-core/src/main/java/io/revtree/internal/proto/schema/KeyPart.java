@@ -19,10 +19,11 @@ final class KeyPart {
     final KeyKind kind;
     final int number;
 
-    /** The numbers of enum values by the names that they have in other schemas; see {@link ChildField#otherNames}. */
-    private volatile Map<String, Integer> otherNames = Map.of();
+    /** The numbers of enum values by the names that they have in other schemas. */
+    private final Map<String, Integer> otherNames;
 
-    KeyPart(FieldDescriptor field) {
+    KeyPart(FieldDescriptor field, Map<String, Integer> otherNames) {
+        this.otherNames = Map.copyOf(otherNames);
         this.field = field;
         this.kind = Objects.requireNonNull(KeyKind.of(field));
         this.number = field.getNumber();
@@ -59,10 +60,10 @@ final class KeyPart {
         return field.getDefaultValue().toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Adds the names that another version of this field gives the values of its enum. For one thread at a time. */
-    void rememberNamesOf(KeyPart other) {
+    /** Returns this part with the names that another version of its field gives the values of the enum. */
+    KeyPart withNamesOf(KeyPart other) {
         if (kind != KeyKind.ENUM) {
-            return;
+            return this;
         }
         EnumDescriptor type = field.getEnumType();
         Map<String, Integer> names = new HashMap<>(other.otherNames);
@@ -71,7 +72,7 @@ final class KeyPart {
                 .removeIf(name ->
                         type.findValueByName(name.getKey()) != null || type.findValueByNumber(name.getValue()) == null);
         names.putAll(otherNames);
-        otherNames = Map.copyOf(names);
+        return new KeyPart(field, names);
     }
 
     /** Returns the number that a text in a path stands for; null if it is not a value of this field. */

@@ -11,7 +11,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,26 +28,27 @@ public final class KeyShape {
     private final KeyPart[] parts;
 
     /** True if an enum value in the key can have several names. */
-    private volatile boolean hasAliases;
+    private final boolean hasAliases;
 
     private KeyShape(List<KeyPart> parts) {
         this.parts = parts.toArray(KeyPart[]::new);
         this.hasAliases = parts.stream().anyMatch(KeyPart::hasAliases);
     }
 
-    /** Adds the names of enum values in another version of this key. For one thread at a time. */
-    void rememberNamesOf(KeyShape other) {
-        if (isSameAs(other)) {
-            for (int i = 0; i < parts.length; i++) {
-                parts[i].rememberNamesOf(other.parts[i]);
-            }
-            hasAliases = Arrays.stream(parts).anyMatch(KeyPart::hasAliases);
+    /** Returns this shape with the names that another version of the key gives its enum values, as further spellings. */
+    KeyShape withNamesOf(KeyShape other) {
+        if (isPosition() || !isSameAs(other)) {
+            return this;
         }
+        return new KeyShape(IntStream.range(0, parts.length)
+                .mapToObj(i -> parts[i].withNamesOf(other.parts[i]))
+                .toList());
     }
 
     /** Returns the shape for these key fields, whose types must be valid for keys. */
     static KeyShape of(List<FieldDescriptor> fields) {
-        return new KeyShape(fields.stream().map(KeyPart::new).toList());
+        return new KeyShape(
+                fields.stream().map(field -> new KeyPart(field, Map.of())).toList());
     }
 
     /** Returns whether children have positions instead of keys. */

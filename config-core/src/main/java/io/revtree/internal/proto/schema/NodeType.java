@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A message type that is a node of the tree, with its children and the form of its own fields. Thread-safe. */
@@ -64,7 +63,7 @@ public final class NodeType {
     }
 
     /**
-     * Gives the child fields at and below this type their {@link ChildField#otherNames} in another version of it.
+     * Gives the child fields at and below this type their {@link ChildField#names} in another version of it.
      * For one thread at a time.
      */
     public void rememberNamesOf(NodeType other) {
@@ -82,10 +81,7 @@ public final class NodeType {
             }
             // With another type too, it may be an unrelated field that another branch has given the same number.
             if (there.type().fullName().equals(child.type().fullName())) {
-                Stream.concat(Stream.of(there.name()), there.otherNames().stream())
-                        .filter(name -> descriptor().findFieldByName(name) == null)
-                        .forEach(child::addOtherName);
-                child.key().rememberNamesOf(there.key());
+                child.rememberNamesOf(there);
             }
             child.type().rememberNamesOf(there.type(), visited);
         }
@@ -164,7 +160,7 @@ public final class NodeType {
         return named != null
                 ? named
                 : children.stream()
-                        .filter(child -> child.isNamed(name))
+                        .filter(child -> child.names().contains(name))
                         .findFirst()
                         .orElse(null);
     }

@@ -32,7 +32,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The compiled schema of a tree, with the form in which it is stored. Immutable. */
+/** The compiled schema of a tree, with the form in which it is stored. Thread-safe. */
 public final class TreeSchema {
 
     private static final MessageShape FILES =

@@ -25,11 +25,11 @@ final class PatternCheck {
     private static final int NAMES_SHOWN_MAX = 20;
 
     /**
-     * A node type, or a container of one, and the positions in the pattern that paths to it lead to.
+     * A node type, or a container of one, and the state of the pattern there.
      *
      * @param container null for a node
      */
-    private record State(NodeType type, @Nullable ChildField container, long positions) {}
+    private record State(NodeType type, @Nullable ChildField container, PatternState<?> state) {}
 
     private final PathPattern pattern;
     private final Set<State> visited = new HashSet<>();
@@ -52,21 +52,18 @@ final class PatternCheck {
             State place = open.remove();
             ChildField container = place.container;
             boolean changes = container == null || container.form() == ChildField.Form.LISTED;
-            if (changes && pattern.accepts(place.positions)) {
+            if (changes && place.state.isMatch()) {
                 canMatch = true;
                 if (container == null) {
                     types.add(place.type.descriptor());
                 }
             }
             if (container != null) {
-                long inside = pattern.advance(
-                        place.positions, segment -> container.key().parse(segment) != null);
-                visit(new State(container.type(), null, inside));
+                visit(new State(container.type(), null, place.state.belowAny(container)));
                 continue;
             }
             for (ChildField field : place.type.children()) {
-                long below = pattern.advance(place.positions, field::isNamed);
-                visit(new State(field.type(), field.isContainer() ? field : null, below));
+                visit(new State(field.type(), field.isContainer() ? field : null, place.state.below(field)));
             }
         }
         if (!canMatch) {
@@ -76,20 +73,17 @@ final class PatternCheck {
     }
 
     private void visit(State place) {
-        if (place.positions != 0 && visited.add(place)) {
+        if (!place.state.isEmpty() && visited.add(place)) {
             open.add(place);
         }
     }
 
     /** Explains the mismatch by the places that match the longest part of the pattern. */
     private NodeNotFoundException mismatch() {
-        int matched = visited.stream()
-                .mapToInt(place -> 63 - Long.numberOfLeadingZeros(place.positions))
-                .max()
-                .orElse(0);
-        List<State> farthest = visited.stream()
-                .filter(place -> (place.positions & (1L << matched)) != 0)
-                .toList();
+        int matched =
+                visited.stream().mapToInt(place -> place.state.depth()).max().orElse(0);
+        List<State> farthest =
+                visited.stream().filter(place -> place.state.depth() == matched).toList();
         List<String> segments = pattern.segments();
         if (matched == segments.size()) { // all of it led to containers with keys
             return fault("is a container, not a node; " + pattern + "/" + PathPattern.ONE + " matches its children");

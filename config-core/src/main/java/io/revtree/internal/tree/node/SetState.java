@@ -3,9 +3,7 @@ package io.revtree.internal.tree.node;
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.Key;
-import io.revtree.internal.proto.schema.KeyShape;
 import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.internal.tree.node.NodeSet.Cursor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,7 +32,7 @@ public final class SetState {
     private final NodeType type;
 
     private final @Nullable ChildField container;
-    private final Set<Cursor> cursors;
+    private final Set<PatternState<?>> patterns;
     private final boolean accepts;
     private final Map<ChildField, SetState> fields = new ConcurrentHashMap<>();
 
@@ -50,13 +48,18 @@ public final class SetState {
     /** The states of a container's children: of those that patterns name, and of all others. */
     private record Children(NavigableMap<Key, SetState> named, SetState others) {}
 
-    SetState(NodeSet set, NodeType type, @Nullable ChildField container, Set<Cursor> cursors, boolean isKnownAll) {
+    SetState(
+            NodeSet set,
+            NodeType type,
+            @Nullable ChildField container,
+            Set<PatternState<?>> patterns,
+            boolean isKnownAll) {
         this.set = set;
         this.type = type;
         this.container = container;
-        this.cursors = cursors;
-        this.accepts = cursors.stream().anyMatch(cursor -> cursor.trie().accepts);
-        if (isKnownAll || cursors.isEmpty()) {
+        this.patterns = patterns;
+        this.accepts = patterns.stream().anyMatch(PatternState::isMatch);
+        if (isKnownAll || patterns.isEmpty()) {
             this.isAll = isKnownAll;
             this.isNone = !isKnownAll;
             this.isTouched = isKnownAll;
@@ -115,8 +118,9 @@ public final class SetState {
     public SetState below(ChildField field) {
         SetState known = fields.get(field);
         if (known == null) {
-            Set<Cursor> next = new HashSet<>();
-            cursors.forEach(cursor -> cursor.advance(field, next));
+            Set<PatternState<?>> next = new HashSet<>();
+            patterns.forEach(each -> next.add(each.below(field)));
+            next.removeIf(PatternState::isEmpty);
             known = set.state(field.type(), field.isContainer() ? field : null, next);
             fields.put(field, known);
         }
@@ -228,19 +232,16 @@ public final class SetState {
     }
 
     private Children findChildren(ChildField field) {
-        Set<Cursor> others = new HashSet<>();
-        cursors.forEach(cursor -> cursor.advance(List.of(), others));
-        Map<Key, Set<Cursor>> byKey = new TreeMap<>();
-        for (Cursor cursor : cursors) {
-            // The values of an enum in a key can be renamed too.
-            KeyShape keys =
-                    Objects.requireNonNullElse(cursor.container(), field).key();
-            cursor.trie().next.forEach((segment, trie) -> {
-                Key key = segment.startsWith(PathPattern.ONE) ? null : keys.parse(segment);
-                if (key != null) {
-                    cursor.advance(List.of(trie), byKey.computeIfAbsent(key, unused -> new HashSet<>(others)));
-                }
-            });
+        Set<PatternState<?>> others = new HashSet<>();
+        patterns.forEach(each -> others.add(each.belowOthers()));
+        others.removeIf(PatternState::isEmpty);
+        Map<Key, Set<PatternState<?>>> byKey = new TreeMap<>();
+        for (PatternState<?> each : patterns) {
+            for (Key key : each.namedKeys(field)) {
+                Set<PatternState<?>> next = byKey.computeIfAbsent(key, unused -> new HashSet<>(others));
+                next.remove(each.belowOthers()); // the state of the key includes it
+                next.add(each.below(field, key));
+            }
         }
         NavigableMap<Key, SetState> named = new TreeMap<>();
         byKey.forEach((key, next) -> named.put(key, set.state(type, null, next)));

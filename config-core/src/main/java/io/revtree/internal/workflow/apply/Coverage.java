@@ -9,12 +9,15 @@ import io.revtree.apply.FolderProtos;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.node.PatternState;
+import io.revtree.internal.tree.node.PatternTrie;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The patterns of a folder, resolved by a schema. A node that matches one has a file; any other node belongs to the file of its
- * nearest ancestor that has one, or else is not covered. Immutable.
+ * nearest ancestor that has one, or else is not covered. Thread-safe.
  */
 public final class Coverage {
 
@@ -48,61 +51,38 @@ public final class Coverage {
     /**
      * A place in the tree with the patterns that match it or can match below it.
      *
+     * @param state has the indexes of the routes as values
      * @param isInFile whether a node above it has a file
      */
-    record Position(int depth, List<Route> open, boolean isInFile) {
+    record Position(PatternState<Integer> state, List<Route> routes, boolean isInFile) {
 
         Position below(ChildField field, @Nullable Key key) {
-            List<Route> matching = new ArrayList<>(open.size());
-            for (Route route : open) {
-                if (leadsInto(route, field)) {
-                    Key wanted = route.steps.get(depth).key;
-                    if (wanted == null || wanted.equals(key)) {
-                        matching.add(route);
-                    }
-                }
-            }
-            return new Position(depth + 1, matching, isCovered());
-        }
-
-        private boolean leadsInto(Route route, ChildField field) {
-            return route.steps.size() > depth && route.steps.get(depth).field.number() == field.number();
+            PatternState<Integer> inField = state.below(field);
+            return new Position(key == null ? inField : inField.below(field, key), routes, isCovered());
         }
 
         /** Returns whether a node in a child field, or below one, can have a file. */
         boolean leadsInto(ChildField field) {
-            return open.stream().anyMatch(route -> leadsInto(route, field));
+            return !state.below(field).isEmpty();
         }
 
         /** Returns the keys that the patterns name in a container; null if one of them takes all. */
         @Nullable
-        List<Key> keysIn(ChildField field) {
-            List<Key> keys = new ArrayList<>();
-            for (Route route : open) {
-                if (leadsInto(route, field)) {
-                    Key key = route.steps.get(depth).key;
-                    if (key == null) {
-                        return null;
-                    }
-                    keys.add(key);
-                }
-            }
-            return keys;
+        Set<Key> keysIn(ChildField field) {
+            PatternState<Integer> inField = state.below(field);
+            return inField.belowOthers().isEmpty() ? inField.namedKeys(field) : null;
         }
 
         /** Returns the first pattern that matches this place; null if it has no file. */
         @Nullable
         String pattern() {
-            for (Route route : open) {
-                if (route.steps.size() == depth) {
-                    return route.pattern;
-                }
-            }
-            return null;
+            List<Integer> matching = new ArrayList<>();
+            state.forEachMatch(matching::add);
+            return matching.isEmpty() ? null : routes.get(Collections.min(matching)).pattern;
         }
 
         boolean isFile() {
-            return pattern() != null;
+            return state.isMatch();
         }
 
         boolean isCovered() {
@@ -110,12 +90,15 @@ public final class Coverage {
         }
 
         boolean isCoveredOrAbove() {
-            return isInFile || !open.isEmpty();
+            return isInFile || state.isMatch() || state.leadsOn();
         }
     }
 
     private final NodeType root;
     private final List<Route> routes;
+
+    /** Made on first use, since the patterns of other folders are mostly just compared. A race makes it twice. */
+    private volatile @Nullable Position start;
 
     /** Resolves patterns; throws InvalidPathException or NodeNotFoundException for one that no folder can have. */
     public Coverage(NodeType root, List<String> patterns) {
@@ -146,17 +129,7 @@ public final class Coverage {
 
     /** Returns the patterns with the names that their fields have in this schema, which those of a record may lack. */
     Stream<String> inPresentNames() {
-        return routes.stream().map(route -> {
-            StringBuilder text = new StringBuilder();
-            for (Step step : route.steps) {
-                text.append('/').append(step.field.name());
-                if (step.field.isContainer()) {
-                    text.append('/')
-                            .append(step.key == null ? "*" : step.field.key().format(step.key));
-                }
-            }
-            return text.isEmpty() ? "/" : text.toString();
-        });
+        return routes.stream().map(route -> path(route.steps).toString());
     }
 
     /** Returns the patterns as a record has them. */
@@ -198,12 +171,15 @@ public final class Coverage {
         return steps.isEmpty() ? root : steps.get(steps.size() - 1).field.type();
     }
 
-    /** Returns the path of the node to which steps lead. */
+    /** Returns the path of the node to which steps lead, with {@code *} for a step to each child. */
     static ConfigPath path(List<Step> steps) {
         ConfigPath path = ConfigPath.ROOT;
         for (Step step : steps) {
             path = path.field(step.field.name());
-            path = step.key == null ? path : path.with(step.field.key().format(step.key));
+            if (step.field.isContainer()) {
+                path = path.with(
+                        step.key == null ? PathPattern.ONE : step.field.key().format(step.key));
+            }
         }
         return path;
     }
@@ -213,7 +189,6 @@ public final class Coverage {
         var unused = Tree.types(root, pattern); // explains a pattern that matches nothing
         List<String> segments = pattern.segments();
         List<Step> steps = new ArrayList<>();
-        List<String> spelled = new ArrayList<>();
         NodeType type = root;
         for (int i = 0; i < segments.size(); i++) {
             ChildField field = type.child(segments.get(i));
@@ -227,17 +202,15 @@ public final class Coverage {
                         "the children of " + field.name() + " have no keys that could name files; they belong to the"
                                 + " file of the node above them");
             }
-            spelled.add(field.name());
             Key key = null;
             if (field.isContainer()) {
                 String segment = segments.get(++i);
                 key = segment.equals(PathPattern.ONE) ? null : field.key().parse(segment);
-                spelled.add(key == null ? PathPattern.ONE : field.key().format(key));
             }
             steps.add(new Step(field, key));
             type = field.type();
         }
-        return new Route("/" + String.join("/", spelled), steps);
+        return new Route(path(steps).toString(), steps);
     }
 
     /** Returns the patterns in the tree's own spelling, each once. */
@@ -255,7 +228,16 @@ public final class Coverage {
     }
 
     Position start() {
-        return new Position(0, routes, false);
+        Position known = start;
+        if (known == null) {
+            PatternTrie<Integer> trie = new PatternTrie<>();
+            for (int i = 0; i < routes.size(); i++) {
+                trie.add(PathPattern.parse(path(routes.get(i).steps).toString()), i);
+            }
+            known = new Position(trie.boundTo(root), routes, false);
+            start = known;
+        }
+        return known;
     }
 
     /** Returns the steps to a node; null if the schema has no node at the path. */
@@ -327,7 +309,7 @@ public final class Coverage {
             ConfigPath within = path.field(field.name());
             for (Object each : children) {
                 Message child = (Message) each;
-                Key key = field.isContainer() ? keyOf(field, child, within) : null;
+                Key key = field.isContainer() ? field.keyOf(child, within.toString()) : null;
                 ConfigPath place =
                         key == null ? within : within.with(field.key().format(key));
                 Position below = position.below(field, key);
@@ -341,9 +323,5 @@ public final class Coverage {
             }
         }
         return kept == null ? node : kept.buildPartial();
-    }
-
-    private static Key keyOf(ChildField field, Message child, ConfigPath container) {
-        return field.key().keyOf(Canonical.encode(field.type().shape(), child.toByteArray()), container.toString());
     }
 }

@@ -316,7 +316,7 @@ final class FolderSides {
     /** Returns the children of a container with keys that can be covered, and are not equal in all three trees. */
     private SortedMap<Key, Given> differing(At at, Given given, ChildField field) {
         SortedMap<Key, Given> children = new TreeMap<>();
-        List<Key> named = at.now.isCovered() ? null : at.now.keysIn(field);
+        Set<Key> named = at.now.isCovered() ? null : at.now.keysIn(field);
         if (named != null) {
             named.forEach(key -> children.put(key, given.child(field, key)));
             return children;

@@ -54,10 +54,10 @@ class NodeFuzzTest {
             return;
         }
         assertThat(PathPattern.parse(pattern.toString())).isEqualTo(pattern);
-        long places = pattern.start();
+        PatternState<?> state = pattern.start();
         for (String segment : pattern.segments()) {
-            places = pattern.advance(places, segment.startsWith("*") ? "x" : segment);
+            state = state.below(List.of(segment.startsWith("*") ? "x" : segment));
         }
-        assertThat(pattern.accepts(places)).isTrue();
+        assertThat(state.isMatch()).isTrue();
     }
 }

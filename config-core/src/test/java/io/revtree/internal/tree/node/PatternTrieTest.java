@@ -1,26 +1,23 @@
-package io.revtree.internal.history.watch;
+package io.revtree.internal.tree.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
-import io.revtree.internal.tree.node.PathPattern;
 import io.revtree.sample.Device;
 import io.revtree.sample.Port;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a trie of many patterns matches the same changes as each pattern alone. */
-class WatchedPatternsTest {
+class PatternTrieTest {
 
     private static final List<String> SEGMENTS = List.of("*", "**", "devices", "ports", "health", "a", "b", "1", "2");
 
@@ -59,17 +56,13 @@ class WatchedPatternsTest {
 
     @Test
     void removingAPatternLeavesOthersWithTheSamePrefix() {
-        WatchedPatterns patterns = new WatchedPatterns();
+        PatternTrie<String> patterns = new PatternTrie<>();
         List<String> texts = List.of("/", "/**", "/a", "/a/*", "/a/**", "/a/**/b", "/*/b");
-        List<WatchedPattern> watchedPatterns = texts.stream()
-                .map(text -> patterns.add(PathPattern.parse(text), 0))
-                .toList();
+        texts.forEach(text -> patterns.add(PathPattern.parse(text), text));
         for (int removed = 0; removed < texts.size(); removed++) {
-            patterns.remove(watchedPatterns.get(removed));
-            for (int i = removed + 1; i < texts.size(); i++) {
-                assertThat(patterns.add(PathPattern.parse(texts.get(i)), 1))
-                        .as(texts.get(i))
-                        .isSameAs(watchedPatterns.get(i));
+            patterns.remove(PathPattern.parse(texts.get(removed)));
+            for (String kept : texts.subList(removed + 1, texts.size())) {
+                assertThat(patterns.add(PathPattern.parse(kept), "added again")).isEqualTo(kept);
             }
         }
         assertThat(patterns.isEmpty()).isTrue();
@@ -84,31 +77,21 @@ class WatchedPatternsTest {
 
     /** Returns how many nodes are visited for one path, among patterns for other paths and two that match. */
     private static int visited(int others) {
-        PatternNode root = new PatternNode(false);
+        List<String> patterns = new ArrayList<>(List.of("/adapters/a", "/adapters/**"));
         for (int i = 0; i < others; i++) {
-            insert(root, "adapters", "x" + i);
-            insert(root, "adapters", "x" + i, PathPattern.ANY);
-            insert(root, "devices", PathPattern.ONE, "ports", Integer.toString(i));
-            insert(root, "devices", "d" + i, PathPattern.ANY, "ports");
+            patterns.add("/adapters/x" + i);
+            patterns.add("/adapters/x" + i + "/**");
+            patterns.add("/devices/*/ports/" + i);
+            patterns.add("/devices/d" + i + "/**/ports");
         }
-        insert(root, "adapters", "a");
-        insert(root, "adapters", PathPattern.ANY);
-        Set<PatternNode> at = new HashSet<>();
-        root.addTo(at);
-        int visited = at.size();
+        PatternState<?> at = PatternTrie.of(
+                        patterns.stream().map(PathPattern::parse).toList())
+                .start();
+        int visited = at.positions.size();
         for (String segment : List.of("adapters", "a")) {
-            Set<PatternNode> next = new HashSet<>();
-            at.forEach(node -> node.advance(segment, next));
-            visited += next.size();
-            at = next;
+            at = at.below(List.of(segment));
+            visited += at.positions.size();
         }
         return visited;
-    }
-
-    private static void insert(PatternNode root, String... segments) {
-        PatternNode node = root;
-        for (String segment : segments) {
-            node = node.childOrNew(segment);
-        }
     }
 }
