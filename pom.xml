@@ -120,6 +120,7 @@
     <version.jqwik>1.10.1</version.jqwik>
     <version.junit>6.1.3</version.junit>
     <version.selenium>4.53.0</version.selenium>
+    <version.json-schema-validator>2.0.8</version.json-schema-validator>
     <version.swagger-parser>2.1.49</version.swagger-parser>
     <version.testcontainers>2.0.5</version.testcontainers>
     <version.zjsonpatch>0.4.16</version.zjsonpatch>

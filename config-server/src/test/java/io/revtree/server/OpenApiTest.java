@@ -1,6 +1,7 @@
 package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.gson.JsonElement;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The description of the API says what the server does. */
@@ -221,20 +223,54 @@ class OpenApiTest {
     @ParameterizedTest
     @MethodSource("operations")
     @Tag("ci")
-    void theExampleOfAnOperationSucceeds(Operation operation) throws Exception {
-        if (operation.description.toString().contains("/Deadline")) {
+    void theExampleOfAnOperationGetsTheDescribedAnswer(Operation operation) throws Exception {
+        if (operation.description.get("tags").toString().contains("deadlines")) {
             network.patch("/v1/tree/devices/olt-01?confirm_within=1h", "{\"vlan\": 11}");
         }
 
-        HttpResponse<InputStream> response =
-                network.client.send(prepared(operation).example(network).build(), BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = network.client.send(
+                prepared(operation)
+                        .example(network)
+                        .header("Accept", "application/json")
+                        .build(),
+                BodyHandlers.ofInputStream());
 
         try (InputStream body = response.body()) {
             assertThat(response.statusCode()).isBetween(200, 299);
             assertThat(operation.description.getAsJsonObject("responses").keySet())
                     .contains(String.valueOf(response.statusCode()));
-            assertThat(body).isNotNull();
+            JsonObject described = resolve(operation
+                    .description
+                    .getAsJsonObject("responses")
+                    .getAsJsonObject(String.valueOf(response.statusCode())));
+            if (described.toString().contains("application/json")) {
+                assertThat(DescribedAnswers.check(response, new String(body.readAllBytes(), StandardCharsets.UTF_8)))
+                        .as("the answer is validated")
+                        .isTrue();
+            }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /v1/caller                   | "name":     | "odd":1,"name":     | 'odd'
+            /v1/log?changes=1            | "author":   | "odd":1,"author":   | 'odd'
+            /v1/log?changes=1            | "pointer":  | "odd":1,"pointer":  | 'odd'
+            /v1/branches                 | "author":   | "odd":1,"author":   | 'odd'
+            /v1/tree/devices             | "key":      | "odd":1,"key":      | 'odd'
+            /v1/reconcilers              | "pattern":  | "odd":1,"pattern":  | 'odd'
+            /v1/tree/devices/none        | "title":    | "odd":1,"title":    | 'odd'
+            /v1/reconcilers/push         | "due":2,    | ''                  | required
+            /v1/reconcilers/push         | "due":2     | "due":"2"           | integer
+            /v1/reconcilers/push/targets | "DUE"       | "due"               | enumeration
+            /v1/state                    | "time":"    | "time":"at          | date-time
+            """)
+    void anAnswerThatDiffersFromItsDescriptionFails(String url, String real, String changed, String complaint) {
+        HttpResponse<String> response = network.get(url);
+
+        assertThatThrownBy(
+                        () -> DescribedAnswers.check(response, response.body().replace(real, changed)))
+                .hasMessageFindingMatch("differs from openapi.json: .*" + complaint);
     }
 
     /** Opens the proposal that an example names, and returns the operation with the id of its change. */

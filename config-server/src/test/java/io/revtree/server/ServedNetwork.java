@@ -86,9 +86,12 @@ final class ServedNetwork implements AutoCloseable {
         return HttpRequest.newBuilder(URI.create(server.uri() + path));
     }
 
+    /** Sends a request, and fails if the answer differs from its description. */
     HttpResponse<String> send(HttpRequest.Builder request) {
         try {
-            return client.send(request.build(), BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+            DescribedAnswers.check(response, response.body());
+            return response;
         } catch (IOException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {

@@ -123,7 +123,9 @@ final class TwinClient implements AutoCloseable {
         response.headers().map().forEach((name, values) -> text.append(name + ": " + String.join(", ", values) + "\n"));
         try (Stream<String> lines = response.body()) {
             boolean isWatch = text.indexOf("text/event-stream") >= 0;
-            text.append(isWatch ? events(lines.iterator(), head) : lines.collect(Collectors.joining("\n")));
+            String answer = isWatch ? events(lines.iterator(), head) : lines.collect(Collectors.joining("\n"));
+            DescribedAnswers.check(response, answer);
+            text.append(answer);
         }
         return new Answer(String.valueOf(response.statusCode()), text.toString());
     }
