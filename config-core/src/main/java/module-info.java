@@ -37,6 +37,7 @@ module io.revtree {
     exports io.revtree.internal.workflow.ledger to
             io.revtree.reconciler;
     exports io.revtree.internal.bridge to
+            io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service;
     exports io.revtree.internal.util.thread to

@@ -3,7 +3,6 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.folder.Folders;
-import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
@@ -772,6 +771,10 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         return parts.ledgers();
     }
 
+    RootParts parts() {
+        return parts;
+    }
+
     /**
      * Returns the {@link #reconcilers()} with only some of their targets, which alone are listed, counted and retried.
      *
@@ -801,16 +804,6 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     public ProposalRecords proposalRecords() {
         repository().checkOpen();
         return proposals;
-    }
-
-    /**
-     * Returns the refs with the sessions of browsers, for Revtree's server. They are not promised to other programs.
-     *
-     * @return the refs
-     */
-    @SuppressWarnings("exports") // only the server sees their package
-    public SessionRefs sessionRefs() {
-        return new SessionRefs(repository());
     }
 
     /**

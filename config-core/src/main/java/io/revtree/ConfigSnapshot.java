@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.check.secrets.Revealer;
 import io.revtree.internal.check.secrets.SingleSecret;
@@ -248,23 +249,13 @@ public final class ConfigSnapshot extends AbstractConfigView {
         return log(LogQuery.ALL.withPath(Objects.requireNonNull(path, "path")));
     }
 
-    /**
-     * Returns whether a prune has left a gap in {@link #log()} after a commit. A log shows only the net change of a gap, as a change of
-     * the next commit.
-     *
-     * @param earlier a commit of the log
-     * @return true if a commit between that one and this state is pruned
-     */
-    public boolean isPrunedSince(Commit earlier) {
+    /** See {@link Bridge#isPrunedSince}. */
+    boolean isPrunedSince(Commit earlier) {
         return upToDate().commits().isPrunedSince(commit, earlier.sequence());
     }
 
-    /**
-     * Returns whether the commit of this state is an upgrade of the schema. Such a commit may seal secrets anew, but changes no value.
-     *
-     * @return true for an upgrade
-     */
-    public boolean isSchemaUpgrade() {
+    /** See {@link Bridge#isSchemaUpgrade}. */
+    boolean isSchemaUpgrade() {
         return commit.isSchemaUpgrade();
     }
 

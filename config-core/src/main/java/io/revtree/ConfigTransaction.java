@@ -1,6 +1,7 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.SeenChanges;
 import io.revtree.internal.check.hooks.Worktree;
@@ -285,17 +286,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         });
     }
 
-    /**
-     * Returns the own fields of a node in an earlier revision, for an edit that brings some of them back. A secret that was only sealed
-     * anew since has its present text. The commit treats the other secrets as those of a {@link #restore}.
-     *
-     * @param path the path of a node
-     * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
-     * @return the node, with the types of this transaction
-     * @throws RevisionNotFoundException if there is no such revision
-     * @throws NodeNotFoundException if the revision has no such node
-     */
-    public Message recall(String path, String revision) {
+    /** See {@link Bridge#recall}. */
+    Message recall(String path, String revision) {
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
         return repository.reading(from, () -> {

@@ -61,7 +61,6 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.proposal",
             "io.revtree.internal.upkeep.gc",
             "io.revtree.internal.upkeep.verify",
-            "io.revtree.internal.bridge",
             "front door");
 
     private static final Set<String> FRONT_DOOR = Set.of(
@@ -79,6 +78,7 @@ class PackageOrderTest {
             "ConfigSnapshot",
             "ConfigTransaction",
             "ConflictChoices",
+            "CoreBridge",
             "FilePatterns",
             "JsonPatch",
             "ProposedCommit",
@@ -108,6 +108,9 @@ class PackageOrderTest {
     }
 
     private static String layer(JavaClass type) {
+        if (type.getPackageName().equals("io.revtree.internal.bridge")) {
+            return "front door";
+        }
         if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {
             return "io.revtree.internal.workflow.proposal"; // its name is released
         }

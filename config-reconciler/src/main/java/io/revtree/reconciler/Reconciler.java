@@ -2,8 +2,8 @@ package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -306,7 +306,7 @@ public final class Reconciler implements AutoCloseable {
                     isSealed,
                     collectsGarbage,
                     observing);
-            Ledger ledger = ((Ledgers) root.reconcilers()).register(name, pattern, branch, type);
+            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type);
             Engine engine = new Engine(root, ledger, settings);
             engine.start();
             return new Reconciler(name, engine);

@@ -3,6 +3,7 @@ package io.revtree.server;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.ScheduledPruning;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.server.grpc.GrpcHandler;
 import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.SiteGuard;
@@ -574,7 +575,7 @@ public final class RevtreeServer implements AutoCloseable {
             jetty.addConnector(connector);
 
             Sessions sessions = new Sessions(
-                    new SessionStore(root.sessionRefs(), issuerTime),
+                    new SessionStore(Bridge.CORE.sessions(root), issuerTime),
                     token -> {
                         Caller own = known.withToken(token);
                         return own != null ? own : trusted.withToken(token);

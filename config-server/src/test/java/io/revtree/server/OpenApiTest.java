@@ -10,6 +10,7 @@ import com.google.gson.JsonParser;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.server.http.Route;
 import io.revtree.server.login.AuditLog;
@@ -197,7 +198,7 @@ class OpenApiTest {
     /** Returns the routes of a server with metrics. */
     static Routes routes(io.revtree.ConfigRoot root) {
         Sessions sessions = new Sessions(
-                new SessionStore(root.sessionRefs(), InstantSource.system()),
+                new SessionStore(Bridge.CORE.sessions(root), InstantSource.system()),
                 token -> fail("no token is looked up"),
                 (record, content) -> null);
         return new Routes(

@@ -9,8 +9,7 @@ import io.revtree.cli.refs.UnconfirmedNotes;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.internal.commit.refs.SideRefs;
-import io.revtree.internal.commit.refs.UnconfirmedTags;
+import io.revtree.internal.bridge.StoredRefs;
 import io.revtree.service.root.RootService;
 import io.revtree.service.text.Text;
 import io.revtree.store.KvStore;
@@ -33,9 +32,6 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Example:", "  revtree copy --from rocksdb:./inventory --to redis://localhost/inventory"})
 public final class CopyCommand extends Subcommand {
-
-    private static final String HEADS = "heads/";
-    private static final String RECONCILERS = HEADS + SideRefs.RECONCILER;
 
     @Option(names = "--from", required = true, paramLabel = "URL", description = "The store that holds the tree.")
     private String from = "";
@@ -66,8 +62,8 @@ public final class CopyCommand extends Subcommand {
                     new ProgressPrinter<>(
                             terminal,
                             progress -> progress.written() + " objects copied, " + (progress.bytes() >> 20) + " MiB"));
-            long branches = count(target, HEADS);
-            long tags = count(target, "tags/");
+            long branches = StoredRefs.branches(target).count();
+            long tags = StoredRefs.tags(target).count();
             out.line(Text.count(branches, "branch", "branches") + " and " + Text.count(tags, "tag", "tags") + ": "
                     + Text.count(copied.written(), "object", "objects") + ", "
                     + Text.count(copied.bytes(), "byte", "bytes")
@@ -79,14 +75,10 @@ public final class CopyCommand extends Subcommand {
     }
 
     private static void noteUnconfirmed(KvStore copy, Terminal terminal) {
-        if (copy.listRefs("tags/" + UnconfirmedTags.PREFIX).isEmpty()) {
+        if (StoredRefs.tags(copy).noneMatch(tag -> tag.startsWith(StoredRefs.UNCONFIRMED))) {
             return;
         }
-        String branch = copy.listRefs(HEADS).keySet().stream()
-                .filter(SideRefs::isUsersHead)
-                .map(ref -> ref.substring(HEADS.length()))
-                .findFirst()
-                .orElse(StoreAddress.MAIN);
+        String branch = StoredRefs.branches(copy).findFirst().orElse(StoreAddress.MAIN);
         try (ConfigRoot root = ConfigRoot.builder(copy).branch(branch).load()) {
             UnconfirmedNotes.of(new RootService(root, false)).forEach(note -> terminal.errorLine("revtree: " + note));
         }
@@ -94,20 +86,10 @@ public final class CopyCommand extends Subcommand {
 
     /** Tells which reconcilers the copy has. Their leases are not copied, and so they are paused. */
     private static void noteReconcilers(KvStore copy, Terminal terminal) {
-        List<String> names = copy.listRefs(RECONCILERS).keySet().stream()
-                .map(ref -> ref.substring(RECONCILERS.length()))
-                .sorted()
-                .toList();
+        List<String> names = StoredRefs.reconcilers(copy);
         if (!names.isEmpty()) {
             terminal.errorLine("revtree: in the copy, these reconcilers are paused with all targets due: "
                     + String.join(", ", names) + "; revtree resume NAME there lets one call its devices");
         }
-    }
-
-    /** Counts the users' refs of a kind. Revtree's own have names that begin with a tilde. */
-    private static long count(KvStore store, String prefix) {
-        return store.listRefs(prefix).keySet().stream()
-                .filter(ref -> !ref.startsWith(prefix + "~"))
-                .count();
     }
 }

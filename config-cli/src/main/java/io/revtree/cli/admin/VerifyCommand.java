@@ -9,7 +9,7 @@ import io.revtree.cli.command.StoreUrls;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.bridge.StoredRefs;
 import io.revtree.service.text.Text;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -69,7 +69,7 @@ public final class VerifyCommand extends StoreCommand {
         Verification found = good == null ? verify() : repair(good);
         for (String ref : found.takenRefs()) {
             out.line("the ref " + ref
-                    + (SideRefs.isOfDeadlines(ref)
+                    + (StoredRefs.isOfDeadlines(ref)
                             ? (dryRun ? " would be" : " was")
                                     + " deleted, since deadlines never come from another store;"
                                     + " commits that were waiting may stay without a confirmation"

@@ -1,7 +1,7 @@
 package io.revtree.cli.command;
 
 import io.revtree.cli.terminal.Terminal;
-import io.revtree.internal.commit.repository.UserName;
+import io.revtree.internal.bridge.Bridge;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,6 +23,6 @@ public final class Author {
             return author;
         }
         String named = terminal.variable("REVTREE_AUTHOR");
-        return named != null ? named : UserName.current();
+        return named != null ? named : Bridge.defaultAuthor();
     }
 }

@@ -2,7 +2,7 @@ package io.revtree.cli.refs;
 
 import io.revtree.Commit;
 import io.revtree.cli.format.CommitLines;
-import io.revtree.internal.commit.refs.UnconfirmedTags;
+import io.revtree.internal.bridge.StoredRefs;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.text.Text;
@@ -16,7 +16,7 @@ public final class UnconfirmedNotes {
 
     /** Returns a note for each such commit of a tree. */
     public static List<String> of(TreeService tree) {
-        return tree.refs(RefKind.TAG, UnconfirmedTags.PREFIX, Integer.MAX_VALUE).entrySet().stream()
+        return tree.refs(RefKind.TAG, StoredRefs.UNCONFIRMED, Integer.MAX_VALUE).entrySet().stream()
                 .map(tag -> note(tree, tag.getKey(), tag.getValue()))
                 .toList();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.Empty;
 import io.revtree.ConfigRoot;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.server.Role;
 import io.revtree.service.access.Identity;
 import io.revtree.store.KvStore;
@@ -27,7 +28,7 @@ class SessionLimitTest {
     private final KvStore store = KvStores.open("memory:" + UUID.randomUUID());
     private final ConfigRoot root = ConfigRoot.create(store, Empty.getDefaultInstance());
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
-    private final SessionStore records = new SessionStore(root.sessionRefs(), () -> now);
+    private final SessionStore records = new SessionStore(Bridge.CORE.sessions(root), () -> now);
     private int cookies;
 
     @AfterEach
@@ -74,7 +75,7 @@ class SessionLimitTest {
 
         assertThat(kept).allMatch(record -> CONTENT.equals(record.read()));
         assertThat(dropped.read()).isNull();
-        assertThat(root.sessionRefs().list("")).hasSize(SessionStore.SHARD_SESSIONS_MAX);
+        assertThat(Bridge.CORE.sessions(root).list("")).hasSize(SessionStore.SHARD_SESSIONS_MAX);
     }
 
     @Test
@@ -88,7 +89,7 @@ class SessionLimitTest {
 
         assertThat(idle.read()).isNull();
         create("corp", "carl");
-        assertThat(root.sessionRefs().list("")).hasSize(2);
+        assertThat(Bridge.CORE.sessions(root).list("")).hasSize(2);
     }
 
     @Test

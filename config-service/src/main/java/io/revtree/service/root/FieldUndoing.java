@@ -11,6 +11,7 @@ import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.ShiftedElementException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
 import io.revtree.service.TypedPath;
@@ -93,7 +94,7 @@ final class FieldUndoing implements UndoEdits {
         try (Stream<Commit> log = head.logOfOwnFields(path)) {
             change = newestNotUndone(log.iterator());
         }
-        if (head.isPrunedSince(change.commit)) {
+        if (Bridge.CORE.isPrunedSince(head, change.commit)) {
             throw refusal(Undoing.MAY_BE_PRUNED);
         }
         requireSameNode(change.commit);
@@ -176,7 +177,7 @@ final class FieldUndoing implements UndoEdits {
         }
         if (trace.result() == ValueTrace.Result.FOUND) {
             value = end;
-            if (!isEqual(end, after) && !newer.isSchemaUpgrade()) {
+            if (!isEqual(end, after) && !Bridge.CORE.isSchemaUpgrade(newer)) {
                 changes.add(new Change(commit, end, after));
             }
         } else if (end.position() >= 0 && end.pointer().equals(after.pointer())) {
@@ -203,8 +204,11 @@ final class FieldUndoing implements UndoEdits {
     private Message read(ConfigSnapshot state) {
         try {
             return node.newBuilderForType()
-                    .mergeFrom(Objects.requireNonNull(edits)
-                            .recall(path, state.commit().id().toString())
+                    .mergeFrom(Bridge.CORE
+                            .recall(
+                                    Objects.requireNonNull(edits),
+                                    path,
+                                    state.commit().id().toString())
                             .toByteString())
                     .buildPartial();
         } catch (InvalidProtocolBufferException e) {

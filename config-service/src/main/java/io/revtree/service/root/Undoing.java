@@ -6,6 +6,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.RequestException.Reason;
 import java.util.Objects;
@@ -50,14 +51,14 @@ final class Undoing implements UndoEdits {
         try (Stream<Commit> log = place.isRoot() ? head.log() : head.log(place.toString())) {
             UndoHistory history = new UndoHistory(place, log.iterator());
             for (Commit next = history.next(); next != null && next.sequence() > 0; next = history.next()) {
-                if (head.isPrunedSince(next)) {
+                if (Bridge.CORE.isPrunedSince(head, next)) {
                     throw refusal(path + ": " + MAY_BE_PRUNED);
                 }
                 String before = next.parents().get(0).toString();
                 if (place.isRoot() && root.at(before).revision().equals(next.revision())) {
                     throw changedNoValue(next);
                 }
-                if (root.at(next.id().toString()).isSchemaUpgrade()) {
+                if (Bridge.CORE.isSchemaUpgrade(root.at(next.id().toString()))) {
                     continue;
                 }
                 transaction.restore(place.toString(), before);

@@ -1,0 +1,35 @@
+package io.revtree;
+
+import com.google.protobuf.Message;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.SessionRefs;
+import io.revtree.internal.workflow.ledger.Ledger;
+
+/** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
+final class CoreBridge implements Bridge {
+
+    @Override
+    public Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type) {
+        return root.parts().ledgers().register(name, pattern, branch, type);
+    }
+
+    @Override
+    public SessionRefs sessions(ConfigRoot root) {
+        return new SessionRefs(root.parts().repository());
+    }
+
+    @Override
+    public boolean isPrunedSince(ConfigSnapshot state, Commit earlier) {
+        return state.isPrunedSince(earlier);
+    }
+
+    @Override
+    public boolean isSchemaUpgrade(ConfigSnapshot state) {
+        return state.isSchemaUpgrade();
+    }
+
+    @Override
+    public Message recall(ConfigTransaction transaction, String path, String revision) {
+        return transaction.recall(path, revision);
+    }
+}

@@ -1,0 +1,56 @@
+package io.revtree.internal.bridge;
+
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
+import io.revtree.internal.commit.repository.UserName;
+import io.revtree.internal.workflow.ledger.Ledger;
+import java.lang.reflect.Constructor;
+
+/** The operations of the public classes that only Revtree's own modules may call. Here they add no public name, which would be for ever. */
+public interface Bridge {
+
+    /** The implementation, which stands beside the public classes and is not public itself. */
+    Bridge CORE = load();
+
+    private static Bridge load() {
+        try {
+            Constructor<? extends Bridge> hidden = Class.forName("io.revtree.CoreBridge")
+                    .asSubclass(Bridge.class)
+                    .getDeclaredConstructor();
+            hidden.setAccessible(true);
+            return hidden.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(
+                    "the jar of config-core lacks io.revtree.CoreBridge; keep that class when shrinking it", e);
+        }
+    }
+
+    /** Registers a reconciler, and returns its records. */
+    Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type);
+
+    /** Returns the refs with the sessions of browsers. */
+    SessionRefs sessions(ConfigRoot root);
+
+    /** Returns the author of commits that name none. */
+    static String defaultAuthor() {
+        return UserName.current();
+    }
+
+    /**
+     * Returns whether a prune has left a gap in the log of a state after a commit. A log shows only the net change of a gap, as a change of
+     * the next commit.
+     */
+    boolean isPrunedSince(ConfigSnapshot state, Commit earlier);
+
+    /** Returns whether the commit of a state is an upgrade of the schema. Such a commit may seal secrets anew, but changes no value. */
+    boolean isSchemaUpgrade(ConfigSnapshot state);
+
+    /**
+     * Returns the own fields of a node in an earlier revision, with the types of a transaction that brings some of them back. A secret that
+     * was only sealed anew since has its present text. The commit treats the other secrets as those of a restore.
+     */
+    Message recall(ConfigTransaction transaction, String path, String revision);
+}
