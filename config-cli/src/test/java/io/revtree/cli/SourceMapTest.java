@@ -11,6 +11,7 @@ import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.value.NodeValues;
@@ -201,7 +202,7 @@ class SourceMapTest {
             }
 
             @Override
-            public String positionOf(String place) {
+            public TextPosition positionOf(String place) {
                 passes.incrementAndGet();
                 return text.positionOf(place);
             }

@@ -1,8 +1,6 @@
 package io.revtree.cli.write;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.DuplicateKeyException;
@@ -11,7 +9,6 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.internal.proto.json.ValuePositions;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
@@ -19,6 +16,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Json;
+import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
@@ -90,36 +88,7 @@ public final class SubtreeText {
                     path + " is a container; give a list of all its children, or import one child at " + path + "/KEY");
         }
         return IntStream.range(0, list.size())
-                .mapToObj(i -> json.parseWhole(new Element(text, list.get(i), i), type, name))
+                .mapToObj(i -> json.parseWhole(new ParsedValue(text, list.get(i), "$[" + i + "]"), type, name))
                 .toList();
-    }
-
-    /** An element of the list that is the whole text. */
-    private record Element(JsonSource list, JsonElement value, int position) implements JsonSource {
-
-        @Override
-        public JsonElement parse() {
-            return value;
-        }
-
-        @Override
-        public String place() {
-            return "$[" + position + "]";
-        }
-
-        @Override
-        public String positionOf(String place) {
-            return list.positionOf(place);
-        }
-
-        @Override
-        public ValuePositions positions() {
-            return list.positions();
-        }
-
-        @Override
-        public JsonElement key(JsonObject object, String member) {
-            return list.key(object, member);
-        }
     }
 }

@@ -78,6 +78,9 @@ public final class Problem {
             if (invalid.column() > 0) {
                 out.name("column").value(invalid.column());
             }
+            if (!invalid.place().isEmpty()) {
+                out.name("place").value(invalid.place());
+            }
             out.name("problem").value(invalid.problem());
         } else if (fault instanceof ShiftedElementException shifted) {
             out.name("container").value(shifted.container());

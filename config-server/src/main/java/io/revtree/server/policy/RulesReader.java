@@ -55,21 +55,15 @@ public final class RulesReader {
         Problems problems = new Problems(file);
         RulesReader reader = new RulesReader(file, patterns);
         try {
-            YamlText yaml = new YamlText(text);
+            YamlText yaml = new YamlText(text, "write rules: [] to let only admins in", "remove the line with ---");
             reader.read(new Value("the file", yaml.parse(), yaml.positions(), problems));
         } catch (InvalidJsonException e) {
-            problems.add(e.line(), syntaxProblem(e.problem()));
+            problems.add(e.line(), e.problem());
         }
         if (problems.reports() > 0) {
             throw problems.exception();
         }
         return new AccessRules(reader.issuers.issuers, reader.rules, reader.protects);
-    }
-
-    /** The reader of YAML words its advice for the nodes of a tree. */
-    private static String syntaxProblem(String problem) {
-        return problem.replace("write {} for a node without fields", "write rules: [] to let only admins in")
-                .replace("save each document as a file of its own", "remove the line with ---");
     }
 
     private void read(Value file) {

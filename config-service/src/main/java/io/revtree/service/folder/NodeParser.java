@@ -14,7 +14,6 @@ import io.revtree.Violation;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.internal.proto.json.ValuePositions;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ShortSecrets;
@@ -23,6 +22,7 @@ import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
@@ -140,7 +140,7 @@ final class NodeParser {
                 }
             }
         }
-        return new Parsed(text, value);
+        return new ParsedValue(text, value, text.place());
     }
 
     private static JsonPrimitive keyValue(FieldDescriptor field, String text) {
@@ -157,30 +157,6 @@ final class NodeParser {
     private static String keyOf(NodeFile file) {
         List<String> segments = file.path().segments();
         return segments.get(segments.size() - 1);
-    }
-
-    /** A text with its value, which may have been completed. */
-    private record Parsed(JsonSource text, JsonElement parse) implements JsonSource {
-
-        @Override
-        public String positionOf(String place) {
-            return text.positionOf(place);
-        }
-
-        @Override
-        public ValuePositions positions() {
-            return text.positions();
-        }
-
-        @Override
-        public JsonElement key(JsonObject object, String name) {
-            return text.key(object, name);
-        }
-
-        @Override
-        public boolean definesAnchor(JsonObject object, String name) {
-            return text.definesAnchor(object, name);
-        }
     }
 
     /** The checks of one file that has been read. */

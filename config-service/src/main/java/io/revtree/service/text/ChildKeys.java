@@ -74,8 +74,9 @@ public final class ChildKeys {
             ConfigPath childPath = at.with(container.key().format(key));
             String other = places.putIfAbsent(key, childPlace);
             if (other != null) {
-                throw new InvalidJsonException(
-                        text.positionOf(childPlace) + ", " + childPlace,
+                throw InvalidJsonException.at(
+                        text.positionOf(childPlace),
+                        childPlace,
                         problem(
                                 container,
                                 key,

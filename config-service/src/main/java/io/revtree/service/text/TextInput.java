@@ -70,7 +70,7 @@ public final class TextInput {
         if (result.isError()) {
             String stranger = new String(bytes, in.position(), 1, Charset.forName("windows-1252"));
             throw new InvalidJsonException(
-                    TextPosition.of(out, out.length()).toString(),
+                    TextPosition.of(out, out.length()),
                     "not " + encoding.charset()
                             + (encoding.charset().equals(StandardCharsets.UTF_8)
                                     ? ", but perhaps " + stranger + " in an older encoding"
@@ -80,8 +80,7 @@ public final class TextInput {
         String text = out.toString();
         int nul = text.indexOf('\0');
         if (nul >= 0) {
-            throw new InvalidJsonException(
-                    TextPosition.of(text, nul).toString(), "a NUL character, which no text has; remove it");
+            throw new InvalidJsonException(TextPosition.of(text, nul), "a NUL character, which no text has; remove it");
         }
         return text;
     }

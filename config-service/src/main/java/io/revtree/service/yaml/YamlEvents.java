@@ -67,11 +67,6 @@ final class YamlEvents {
                 .build();
     }
 
-    /** Returns where an event begins, for an error message. */
-    static String position(Event event) {
-        return start(event).toString();
-    }
-
     /** Returns where an event begins. */
     static TextPosition start(Event event) {
         return position(event.getStartMark());
@@ -84,12 +79,12 @@ final class YamlEvents {
 
     /** Returns the exception for a problem at an event. */
     static InvalidJsonException refused(Event event, String problem) {
-        return new InvalidJsonException(position(event), problem);
+        return new InvalidJsonException(start(event), problem);
     }
 
     /** Returns the exception for a problem at an event that quotes the text, with the same problem in words that do not. */
     static InvalidJsonException refused(Event event, String problem, String unquoted) {
-        return new InvalidJsonException(position(event), problem, unquoted);
+        return new InvalidJsonException(start(event), problem, unquoted);
     }
 
     /** Refuses an event at which lists and mappings nest too deeply. */
@@ -121,21 +116,21 @@ final class YamlEvents {
             Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
             int space = noBreakSpace(mark.map(Mark::getLine).orElse(0));
             throw new InvalidJsonException(
-                    (space < 0 ? position(mark) : TextPosition.of(text, space)).toString(),
+                    space < 0 ? position(mark) : TextPosition.of(text, space),
                     "not YAML: " + (space < 0 ? plain(e.getProblem(), true) : ForeignCharacter.problem(NO_BREAK_SPACE)),
                     "not YAML: "
                             + (space < 0 ? plain(e.getProblem(), false) : ForeignCharacter.problem(NO_BREAK_SPACE)),
                     e);
         } catch (ReaderException e) {
             throw new InvalidJsonException(
-                    TextPosition.of(text, text.indexOf(e.getCodePoint())).toString(),
+                    TextPosition.of(text, text.indexOf(e.getCodePoint())),
                     "not YAML: " + ForeignCharacter.problem(e.getCodePoint()),
                     "not YAML: " + ForeignCharacter.unquoted(e.getCodePoint()),
                     e);
         } catch (NumberFormatException e) {
             // The parser takes the digits of an escape for an int.
             String problem = "not YAML: no character has the number of this escape";
-            throw new InvalidJsonException(position(reader.getMark()).toString(), problem, problem, e);
+            throw new InvalidJsonException(position(reader.getMark()), problem, problem, e);
         }
     }
 

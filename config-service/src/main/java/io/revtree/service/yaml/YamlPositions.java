@@ -27,25 +27,64 @@ final class YamlPositions {
 
     private final YamlEvents events;
 
+    /** False if an alias is a value without parts, at its own position. */
+    private final boolean followsAliases;
+
     /** The value of each anchor; null until the value has ended. */
     private final Map<Anchor, @Nullable Node> anchors = new HashMap<>();
 
-    private YamlPositions(YamlEvents events) {
+    private YamlPositions(YamlEvents events, boolean followsAliases) {
         this.events = events;
+        this.followsAliases = followsAliases;
     }
 
     /** Returns the positions in the first document that is not empty. */
     static ValuePositions of(YamlEvents events) {
+        return new YamlPositions(events, true).document();
+    }
+
+    /**
+     * Returns the position of the innermost value that is a place such as {@code $.devices[3].vlan}, or contains it. The search ends at an
+     * alias, since the repeated value may be right where it is written.
+     */
+    static TextPosition find(String place, YamlEvents events) {
+        return innermost(new YamlPositions(events, false).document(), place, "$".length()).position;
+    }
+
+    /** A value whose path is the first so many characters of a place. */
+    private record Match(TextPosition position, int length) {}
+
+    /** Tries every part that fits, since names can contain dots and brackets. */
+    private static Match innermost(ValuePositions value, String place, int matched) {
+        Map<String, ValuePositions> steps = new LinkedHashMap<>();
+        value.elements().forEach(element -> steps.put("[" + steps.size() + "]", element));
+        value.members().forEach((name, member) -> steps.put("." + name, member));
+        Match longest = new Match(value.position(), matched);
+        for (Map.Entry<String, ValuePositions> step : steps.entrySet()) {
+            int end = matched + step.getKey().length();
+            if (place.startsWith(step.getKey(), matched)
+                    && (end == place.length() || ".[".indexOf(place.charAt(end)) >= 0)) {
+                Match inner = innermost(step.getValue(), place, end);
+                longest = inner.length > longest.length ? inner : longest;
+            }
+        }
+        return longest;
+    }
+
+    private ValuePositions document() {
         Event first = events.next();
         while (!(first instanceof NodeEvent) || YamlDocument.isNull(first)) {
             first = events.next();
         }
-        return new YamlPositions(events).read(first).positions;
+        return read(first).positions;
     }
 
     private Node read(Event event) {
         if (event instanceof AliasEvent alias) {
-            return Objects.requireNonNull(anchors.get(alias.getAlias()));
+            Node repeated = Objects.requireNonNull(anchors.get(alias.getAlias()));
+            return followsAliases
+                    ? repeated
+                    : new Node(new ValuePositions(YamlEvents.start(alias), Map.of(), List.of()), repeated.text);
         }
         Anchor anchor = ((NodeEvent) event).getAnchor().orElse(null);
         if (anchor != null) {

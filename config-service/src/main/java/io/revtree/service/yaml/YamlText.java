@@ -14,11 +14,21 @@ import org.snakeyaml.engine.v2.events.Event;
 public final class YamlText implements JsonSource {
 
     private final String text;
+    private final String ifEmpty;
+    private final String ifSeveral;
     private @Nullable YamlDocument document;
     private @Nullable JsonObject simple;
 
+    /** Creates the text of a node. */
     public YamlText(String text) {
+        this(text, "write {} for a node without fields", "save each document as a file of its own");
+    }
+
+    /** Creates a text with the remedies that its errors give for no document, and for several. */
+    public YamlText(String text, String ifEmpty, String ifSeveral) {
         this.text = text;
+        this.ifEmpty = ifEmpty;
+        this.ifSeveral = ifSeveral;
     }
 
     @Override
@@ -28,8 +38,8 @@ public final class YamlText implements JsonSource {
     }
 
     @Override
-    public String positionOf(String place) {
-        return YamlLocator.find(place, events());
+    public TextPosition positionOf(String place) {
+        return YamlPositions.find(place, events());
     }
 
     @Override
@@ -79,17 +89,15 @@ public final class YamlText implements JsonSource {
                     continue;
                 }
                 if (only != null) {
-                    throw YamlEvents.refused(
-                            event, "a second document begins; save each document as a file of its own");
+                    throw YamlEvents.refused(event, "a second document begins; " + ifSeveral);
                 }
                 only = next;
             }
         }
         if (only == null) {
             throw new InvalidJsonException(
-                    new TextPosition(1, 1).toString(),
-                    (text.contains("#") ? "there is nothing but comments in it" : "it is empty")
-                            + "; write {} for a node without fields");
+                    new TextPosition(1, 1),
+                    (text.contains("#") ? "there is nothing but comments in it" : "it is empty") + "; " + ifEmpty);
         }
         return only;
     }

@@ -1,8 +1,6 @@
 package io.revtree.internal.proto.json;
 
 import io.revtree.ConfigException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +11,8 @@ public final class InvalidJsonException extends ConfigException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final Pattern POSITION = Pattern.compile("line (\\d+)(?:, column (\\d+))?");
-
-    private final String position;
+    private final int line;
+    private final int column;
     private final String place;
     private final String problem;
 
@@ -25,48 +22,58 @@ public final class InvalidJsonException extends ConfigException {
     /**
      * Creates the exception for a text that does not follow its syntax.
      *
-     * @param position the position in the text, as in {@code line 7}
+     * @param position the position in the text
      * @param problem what is wrong there, and what would be right; it quotes nothing that can be a secret
      */
-    public InvalidJsonException(String position, String problem) {
-        this(position, "", position, problem, null);
+    public InvalidJsonException(TextPosition position, String problem) {
+        this(position, "", position.toString(), problem, null);
     }
 
     /**
      * Creates the exception for a problem that quotes the text.
      *
-     * @param position the position in the text, as in {@code line 7}
+     * @param position the position in the text
      * @param problem what is wrong there, and what would be right
      * @param unquoted the same without any part of the text
      */
-    public InvalidJsonException(String position, String problem, String unquoted) {
-        this(position, "", position, problem, new InvalidJsonException(position, unquoted));
+    public InvalidJsonException(TextPosition position, String problem, String unquoted) {
+        this(position, "", position.toString(), problem, new InvalidJsonException(position, unquoted));
     }
 
     /**
      * Creates the exception for a text that a parser refused.
      *
-     * @param position the position in the text, as in {@code line 7}
+     * @param position the position in the text
      * @param problem what is wrong there, and what would be right
      * @param unquoted the same without any part of the text
      * @param cause the exception of the parser, which may quote the text too
      */
-    public InvalidJsonException(String position, String problem, String unquoted, Throwable cause) {
+    public InvalidJsonException(TextPosition position, String problem, String unquoted, Throwable cause) {
         this(position, problem, unquoted);
         initCause(cause);
     }
 
     private InvalidJsonException(
-            String position, String place, String heading, String problem, @Nullable InvalidJsonException unquoted) {
+            TextPosition position,
+            String place,
+            String heading,
+            String problem,
+            @Nullable InvalidJsonException unquoted) {
         super(null, heading + ": " + problem);
-        this.position = position;
+        this.line = position.line();
+        this.column = position.column();
         this.place = place;
         this.problem = problem;
         this.unquoted = unquoted;
     }
 
+    /** Returns the exception for the value at a {@link #place}. The problem quotes nothing that can be a secret. */
+    public static InvalidJsonException at(TextPosition position, String place, String problem) {
+        return new InvalidJsonException(position, place, position + ", " + place, problem, null);
+    }
+
     /** Returns the exception for a value that does not fit its field, in a message of the given type. */
-    static InvalidJsonException of(UnfitJsonException fault, String position, String type) {
+    static InvalidJsonException of(UnfitJsonException fault, TextPosition position, String type) {
         InvalidJsonException unquoted = unfit(position, fault.unquotedPlace(), type, fault.unquoted(), null);
         InvalidJsonException whole = unfit(position, fault.place(), type, String.valueOf(fault.getMessage()), unquoted);
         whole.initCause(fault);
@@ -74,7 +81,7 @@ public final class InvalidJsonException extends ConfigException {
     }
 
     private static InvalidJsonException unfit(
-            String position, String place, String type, String problem, @Nullable InvalidJsonException unquoted) {
+            TextPosition position, String place, String type, String problem, @Nullable InvalidJsonException unquoted) {
         return new InvalidJsonException(position, place, position + ", " + place + " of " + type, problem, unquoted);
     }
 
@@ -93,7 +100,7 @@ public final class InvalidJsonException extends ConfigException {
      * @return the line, counted from 1; 0 if it is not known
      */
     public int line() {
-        return number(1);
+        return line;
     }
 
     /**
@@ -102,12 +109,7 @@ public final class InvalidJsonException extends ConfigException {
      * @return the column, counted from 1; 0 if it is not known
      */
     public int column() {
-        return number(2);
-    }
-
-    private int number(int group) {
-        Matcher found = POSITION.matcher(position);
-        return found.find() && found.group(group) != null ? Integer.parseInt(found.group(group)) : 0;
+        return column;
     }
 
     /**

@@ -61,7 +61,7 @@ public final class JsonPart implements JsonSource {
     }
 
     @Override
-    public String positionOf(String inText) {
+    public TextPosition positionOf(String inText) {
         return text.positionOf(inText);
     }
 
@@ -209,6 +209,6 @@ public final class JsonPart implements JsonSource {
      * @return the exception, with the line and the place of this value
      */
     public InvalidJsonException refusal(String problem) {
-        return new InvalidJsonException(positionOf(place) + ", " + place, problem);
+        return InvalidJsonException.at(positionOf(place), place, problem);
     }
 }

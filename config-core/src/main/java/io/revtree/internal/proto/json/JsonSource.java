@@ -41,9 +41,9 @@ public interface JsonSource {
      * Returns the position at which a value begins.
      *
      * @param place the path from the whole value to this one, as in {@code $.devices[3].vlan}
-     * @return the position for an error message, as in {@code line 7}
+     * @return the position for an error message
      */
-    String positionOf(String place);
+    TextPosition positionOf(String place);
 
     /**
      * Returns the positions of all values, at the cost of one pass through the text. {@link #parse} must have succeeded.

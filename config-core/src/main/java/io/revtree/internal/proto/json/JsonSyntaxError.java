@@ -61,13 +61,15 @@ final class JsonSyntaxError {
      * Returns the exception for a text that the parser refused.
      *
      * @param isStrict whether the parser was strict
-     * @param prefix the beginning of the position
+     * @param textName what the error calls the text; may be empty
      */
-    static InvalidJsonException in(String text, boolean isStrict, String prefix, Throwable refusal) {
+    static InvalidJsonException in(String text, boolean isStrict, String textName, Throwable refusal) {
         JsonSyntaxError error = new JsonSyntaxError(text, isStrict, true);
         String problem = error.problem();
         String unquoted = new JsonSyntaxError(text, isStrict, false).problem();
-        return new InvalidJsonException(prefix + TextPosition.of(text, error.at), problem, unquoted, refusal);
+        TextPosition found = TextPosition.of(text, error.at);
+        return new InvalidJsonException(
+                new TextPosition(textName, found.line(), found.column()), problem, unquoted, refusal);
     }
 
     private String problem() {

@@ -28,13 +28,14 @@ final class JsonText implements JsonSource {
      */
     private static final int DEPTH_MAX = 1000;
 
-    private static final Pattern LINE = Pattern.compile("line \\d+");
+    /** Gson tells its line only in the description of its reader. */
+    private static final Pattern LINE = Pattern.compile("line (\\d+)");
 
     private final String text;
     private final boolean isStrict;
 
-    /** The beginning of each position. */
-    private final String prefix;
+    /** What errors call the text; empty if they do not name it. */
+    private final String textName;
 
     private final Map<String, Integer> itemsMax;
 
@@ -42,16 +43,16 @@ final class JsonText implements JsonSource {
         this(text, false, "", Map.of());
     }
 
-    private JsonText(String text, boolean isStrict, String prefix, Map<String, Integer> itemsMax) {
+    private JsonText(String text, boolean isStrict, String textName, Map<String, Integer> itemsMax) {
         this.text = text;
         this.isStrict = isStrict;
-        this.prefix = prefix;
+        this.textName = textName;
         this.itemsMax = itemsMax;
     }
 
     /** Returns the parser of {@link JsonPart#parse(String, String, Map)}. */
     static JsonText strict(String name, String text, Map<String, Integer> itemsMax) {
-        return new JsonText(text, true, name + ", ", itemsMax);
+        return new JsonText(text, true, name, itemsMax);
     }
 
     /** Parses the text. A member that stands twice is refused. */
@@ -66,7 +67,7 @@ final class JsonText implements JsonSource {
             return element;
         } catch (IOException | NumberFormatException e) {
             // The latter comes of \\u without four digits.
-            throw JsonSyntaxError.in(text, isStrict, prefix, e);
+            throw JsonSyntaxError.in(text, isStrict, textName, e);
         }
     }
 
@@ -118,8 +119,8 @@ final class JsonText implements JsonSource {
         reader.beginArray();
         while (reader.hasNext()) {
             if (array.size() == max) {
-                throw new InvalidJsonException(
-                        line(reader) + ", " + place, "has more than " + max + " items; send them in several parts");
+                throw InvalidJsonException.at(
+                        line(reader), place, "has more than " + max + " items; send them in several parts");
             }
             array.add(element(reader, depth + 1));
         }
@@ -129,7 +130,7 @@ final class JsonText implements JsonSource {
 
     /** Returns the line in which the value at a place begins. */
     @Override
-    public String positionOf(String place) {
+    public TextPosition positionOf(String place) {
         JsonReader reader = reader();
         try {
             for (JsonToken token = reader.peek(); token != JsonToken.END_DOCUMENT; token = reader.peek()) {
@@ -164,8 +165,8 @@ final class JsonText implements JsonSource {
         }
     }
 
-    private String line(JsonReader reader) {
+    private TextPosition line(JsonReader reader) {
         Matcher line = LINE.matcher(reader.toString());
-        return prefix + (line.find() ? line.group() : "somewhere");
+        return new TextPosition(textName, line.find() ? Integer.parseInt(line.group(1)) : 0, 0);
     }
 }

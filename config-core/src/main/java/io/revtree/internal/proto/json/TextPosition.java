@@ -3,10 +3,16 @@ package io.revtree.internal.proto.json;
 /**
  * A position in a text as editors show it. Lines end with a line feed, a carriage return, or both.
  *
+ * @param textName what errors call the text, such as {@code the body}; empty if they do not name it
  * @param line the line, counted from 1
- * @param column the character in the line, counted from 1
+ * @param column the character in the line, counted from 1; 0 if it is not known
  */
-public record TextPosition(int line, int column) {
+public record TextPosition(String textName, int line, int column) {
+
+    /** Creates a position in a text without a name. */
+    public TextPosition(int line, int column) {
+        this("", line, column);
+    }
 
     /**
      * Returns the position of a character.
@@ -33,6 +39,6 @@ public record TextPosition(int line, int column) {
     /** Returns the position as error messages name it: {@code line 3, column 12}. */
     @Override
     public String toString() {
-        return "line " + line + ", column " + column;
+        return (textName.isEmpty() ? "" : textName + ", ") + "line " + line + (column == 0 ? "" : ", column " + column);
     }
 }
