@@ -132,6 +132,9 @@ class ErrorWordsTest {
 
         revtree.run("get", "/", "--at", "fridya").fails(1, "; did you mean friday?\n");
         revtree.run("diff", "mian~1", "main").fails(1, "; did you mean main?\n");
+        revtree.run("diff", "main", "firday").fails(1, "; did you mean friday?\n");
+        revtree.run("diff", "main...firday").fails(1, "; did you mean friday?\n");
+        revtree.run("show", "main~99").fails(1, "commits before 'main'\n");
         revtree.run("merge", "firday").fails(1, "; did you mean friday?\n");
         revtree.run("branch", "next", "firday").fails(1, "; did you mean friday?\n");
         revtree.run("watch", "/**", "--from", "firday").fails(1, "; did you mean friday?\n");

@@ -163,7 +163,7 @@ class FolderFilesTest {
                 "devices/b.yaml: devices/b.json is the file of /devices/b too",
                 "devices/c.yaml:2:",
                 "devices/d.yaml:2:6: not UTF-8",
-                "devices/e.yaml:3:3: has the same port_no",
+                "devices/e.yaml:3:3: $.ports[1]: has the same port_no",
                 "devices/f.yaml.txt: the file of a node ends in .yaml",
                 "devices/g%.yaml: a % in a name",
                 "devices/h.yaml:1:1: it is empty",

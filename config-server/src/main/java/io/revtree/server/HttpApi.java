@@ -128,6 +128,10 @@ final class HttpApi extends Handler.Abstract {
     /** Lets a call wait for its body and its place, without a thread. */
     private void admit(HttpCall call, Response response, Callback callback) {
         Route route = routes.find(call.method(), call.path());
+        boolean isForStore = PathPrefix.isAt(call.path(), StoreResource.PREFIX);
+        if (isForStore) {
+            call.caller().requireStoreAccess();
+        }
         call.caller().require(route.role());
         if (!Routes.WITHOUT_RIGHTS.contains(route.path())) {
             call.permit().requireAnyRight();
@@ -137,7 +141,7 @@ final class HttpApi extends Handler.Abstract {
         }
         Runnable work = () -> call.work(() -> answer(route, call, response, callback));
         Consumer<Refusal> refuse = refusal -> responses.fail(refusal, call.request(), response, callback);
-        if (PathPrefix.isAt(call.path(), StoreResource.PREFIX)) {
+        if (isForStore) {
             limits.storeCalls().run(work, refuse);
         } else if (READS.contains(call.method())) {
             limits.reads().run(work, refuse);

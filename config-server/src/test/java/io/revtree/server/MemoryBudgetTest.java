@@ -58,7 +58,7 @@ class MemoryBudgetTest {
             HttpResponse<String> refused = network.patch(DEVICE, "{\"labels\": [" + "0,".repeat(10_000) + "0]}");
 
             assertThat(refused.statusCode()).isEqualTo(413);
-            assertThat(json(refused).get("detail").getAsString()).contains("3 MiB", "several requests", "-Xmx");
+            assertThat(json(refused).get("detail").getAsString()).contains("3 MiB", "smaller requests", "-Xmx");
         }
     }
 

@@ -122,7 +122,7 @@ class ServersKeyTest {
                     });
             assertThat(plain.get("/v1/find?at=marked&pattern=/devices/*&where=snmp_community=x")
                             .body())
-                    .contains("is a secret");
+                    .contains("is a secret", "\"secret\":true");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.revtree.cli.command;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.PageRequest;
+import io.revtree.RevisionNotFoundException;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.service.Page;
@@ -11,10 +12,12 @@ import io.revtree.service.TypedPath;
 import io.revtree.service.request.RefKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Adds "did you mean" to the error for a mistyped key, branch or tag. The library does not, because programs catch these errors in
@@ -27,8 +30,8 @@ final class NearMatches {
     /** The keys that are worth comparing. Each very short key or number is near many others, and long keys are costly. */
     private static final Pattern COMPARED_KEY = Pattern.compile("(?!-?\\d+$).{3,100}");
 
-    /** Finds the name in the message, which is all that the error of a server tells about it. */
-    private static final Pattern UNKNOWN_REVISION = Pattern.compile("'(.+)' is not a branch, a tag or a commit id.*");
+    /** The labels of the options and parameters that take a revision. */
+    private static final Set<String> REVISION_LABELS = Set.of("REV", "COMMIT", "FROM", "TO");
 
     private NearMatches() {}
 
@@ -36,33 +39,50 @@ final class NearMatches {
      * Returns the error of a command with a near match in its message, or the same error if there is no match.
      *
      * @param fault the error about a missing node or revision
+     * @param command the command with its parsed arguments
      * @param reader opens the tree for the search, because the command has closed it
      * @param revision the state in which the command has looked for nodes; null for the head
      */
-    static RuntimeException addedTo(ConfigException fault, Supplier<TreeConnection> reader, @Nullable String revision) {
+    static RuntimeException addedTo(
+            ConfigException fault, CommandSpec command, Supplier<TreeConnection> reader, @Nullable String revision) {
         String path = fault.path();
-        String message = String.valueOf(fault.getMessage());
-        Matcher unknown = UNKNOWN_REVISION.matcher(message);
-        if (path == null && !unknown.matches()) {
+        List<String> typed = revisionNames(command);
+        if (path == null && typed.isEmpty()) {
             return fault;
         }
         try (TreeConnection tree = reader.get()) {
-            String near = path == null ? nearRevision(tree, unknown.group(1)) : nearNode(tree.at(revision), path);
-            return near == null ? fault : new CommandFault(message + "; did you mean " + near + "?", fault);
+            String near = path == null ? nearRevision(tree, typed) : nearNode(tree.at(revision), path);
+            return near == null ? fault : new CommandFault(fault.getMessage() + "; did you mean " + near + "?", fault);
         } catch (RuntimeException e) {
             return fault; // The error of the command matters more than that of the search.
         }
     }
 
-    private static @Nullable String nearRevision(TreeConnection tree, String name) {
-        if (name.equals("HEAD")) {
-            return tree.branch();
+    /** Returns the names in the revisions that the user has typed: both sides of {@code A...B}, without {@code ~N}. */
+    private static List<String> revisionNames(CommandSpec command) {
+        return command.args().stream()
+                .filter(argument -> REVISION_LABELS.contains(argument.paramLabel()))
+                .flatMap(argument -> argument.originalStringValues().stream())
+                .flatMap(revision -> Stream.of(revision.split("\\.{3}", 2)))
+                .map(revision -> revision.split("~", 2)[0])
+                .filter(name -> !name.isEmpty() && !name.startsWith("/")) // diff takes a path in the place of TO
+                .toList();
+    }
+
+    /** Returns a branch or a tag that is near the first of the names that does not exist. */
+    private static @Nullable String nearRevision(TreeConnection tree, List<String> typed) {
+        for (String name : typed) {
+            try {
+                TreeState unused = tree.at(name);
+            } catch (RevisionNotFoundException e) {
+                List<String> refs = new ArrayList<>();
+                for (RefKind kind : RefKind.values()) {
+                    refs.addAll(tree.service().refs(kind, "", CANDIDATES_MAX).keySet());
+                }
+                return name.equals("HEAD") ? tree.branch() : Misspelling.nearest(name, refs);
+            }
         }
-        List<String> names = new ArrayList<>();
-        for (RefKind kind : RefKind.values()) {
-            names.addAll(tree.service().refs(kind, "", CANDIDATES_MAX).keySet());
-        }
-        return Misspelling.nearest(name, names);
+        return null;
     }
 
     /** Returns a sibling of the first child on a path that is missing; null if none has a similar key. */

@@ -48,7 +48,7 @@ public abstract class TreeCommand extends Subcommand {
             String message = String.valueOf(e.getMessage());
             throw usage(address instanceof StoreAddress given ? given.asGiven(message) : message);
         } catch (NodeNotFoundException | RevisionNotFoundException e) {
-            throw NearMatches.addedTo(e, () -> address().open(branch, null, warning -> {}), revisionRead());
+            throw NearMatches.addedTo(e, spec(), () -> address().open(branch, null, warning -> {}), revisionRead());
         }
     }
 

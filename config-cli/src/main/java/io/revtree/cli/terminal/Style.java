@@ -119,18 +119,21 @@ public final class Style implements ChangeLines.Highlighter {
 
     /** Returns a moment by its age, which is negative in the future. */
     static String moment(Duration age) {
-        String words = age(age.abs());
-        return age.isNegative() ? words.replaceFirst("(.*) ago", "in $1").replace("just now", "now") : words;
+        return age.isNegative() ? inWords(age.negated(), "in %s", "now") : age(age);
+    }
+
+    static String age(Duration age) {
+        return inWords(age, "%s ago", "just now");
     }
 
     /** Returns a time in the largest unit of which there are at least two. */
-    static String age(Duration age) {
+    private static String inWords(Duration time, String format, String ifShorter) {
         for (Unit unit : Unit.values()) {
-            long count = age.dividedBy(unit.length);
+            long count = time.dividedBy(unit.length);
             if (count >= 2) {
-                return count + " " + unit.name().toLowerCase(Locale.ROOT) + "s ago";
+                return format.formatted(count + " " + unit.name().toLowerCase(Locale.ROOT) + "s");
             }
         }
-        return "just now";
+        return ifShorter;
     }
 }

@@ -135,8 +135,9 @@ class ConnectingTest {
             exchange.close();
         });
         other.start();
-        try (ServerClient client =
-                ServerClient.connect("http://127.0.0.1:" + other.getAddress().getPort(), () -> "token", line -> {})) {
+        String path = body.contains("/x/v1/") ? "/x" : "";
+        try (ServerClient client = ServerClient.connect(
+                "http://127.0.0.1:" + other.getAddress().getPort() + path, () -> "token", line -> {})) {
             assertThatThrownBy(() -> client.deleteRef(RefKind.TAG, "t", RefCondition.NONE))
                     .isInstanceOf(StoreException.class)
                     .isNotInstanceOf(UnknownOutcomeException.class)

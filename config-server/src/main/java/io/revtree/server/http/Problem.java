@@ -6,6 +6,7 @@ import io.revtree.ConfigPreview;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
+import io.revtree.SecretException;
 import io.revtree.ShiftedElementException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
@@ -82,6 +83,8 @@ public final class Problem {
                 out.name("place").value(invalid.place());
             }
             out.name("problem").value(invalid.problem());
+        } else if (fault instanceof SecretException || fault.getCause() instanceof SecretException) {
+            out.name("secret").value(true);
         } else if (fault instanceof ShiftedElementException shifted) {
             out.name("container").value(shifted.container());
         } else if (fault instanceof RuleViolationException refused) {

@@ -85,6 +85,17 @@ public record Caller(
         }
     }
 
+    /** Refuses a caller who may not use the store itself. */
+    public void requireStoreAccess() {
+        if (!role.includes(Role.ADMIN)) {
+            throw new Refusal(
+                    Reason.FORBIDDEN,
+                    "the store needs a token with the role admin, also for reading, and " + name + " has the role "
+                            + role.name().toLowerCase(Locale.ROOT)
+                            + "; make one at the server with revtree token NAME --role admin");
+        }
+    }
+
     void require(Role needed, String action) {
         if (!role.includes(needed)) {
             throw new Refusal(

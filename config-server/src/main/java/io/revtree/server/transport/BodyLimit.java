@@ -26,7 +26,7 @@ public record BodyLimit(int bytesMax, long bytesPerSecondMin, Form form) {
 
     /** Creates the limits for plain bodies. */
     public BodyLimit(int bytesMax, long bytesPerSecondMin) {
-        this(bytesMax, bytesPerSecondMin, new Form("body", "send the edits in several requests", beginning -> -1));
+        this(bytesMax, bytesPerSecondMin, new Form("body", "send smaller requests", beginning -> -1));
     }
 
     /** Returns this limit with a size that is not greater than the given one. */

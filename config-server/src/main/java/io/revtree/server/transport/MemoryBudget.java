@@ -234,7 +234,7 @@ public final class MemoryBudget {
                         Reason.TOO_LARGE,
                         "the request has too many or too long values: it needs about " + ((bytes >> 20) + 1)
                                 + " MiB of memory, and the server has " + (workBytes >> 20)
-                                + " MiB for requests; send the edits in several requests, or give the server a"
+                                + " MiB for requests; send smaller requests, or give the server a"
                                 + " larger heap with java -Xmx");
             }
             int kib = (int) ((bytes + KIB - 1) / KIB);

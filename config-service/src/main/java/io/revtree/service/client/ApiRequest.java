@@ -78,6 +78,10 @@ final class ApiRequest {
         return hasTimeout;
     }
 
+    String route() {
+        return route;
+    }
+
     String method() {
         return method;
     }

@@ -18,9 +18,11 @@ import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,12 +72,11 @@ record Refusals(String server, Answers answers) {
     private RuntimeException byServer(ApiRequest request, int status, JsonObject problem) {
         String detail = Answers.text(problem, "detail");
         if (status == 413) {
-            return RequestException.unfit(
-                    request.target().matches("/v1/(plan|apply)\\b.*")
-                            // The server advises several requests, in each of which the other files would be gone.
-                            ? detail.split(";", 2)[0] + "; a folder is one request, so raise the limits of the server,"
+            return RequestException.unfit(detail
+                    + (Set.of("/v1/plan", "/v1/apply").contains(request.route())
+                            ? "; a folder is one request, so raise the limits of the server,"
                                     + " or divide the files among folders with other names and patterns"
-                            : detail + "; a command is one request, so import or edit a smaller part of the tree");
+                            : "; a command is one request, so import or edit a smaller part of the tree"));
         }
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);
@@ -84,13 +85,8 @@ record Refusals(String server, Answers answers) {
         if (reason != null) {
             return exception(request, reason, problem);
         }
-        if (status == 404 && detail.startsWith("there is nothing at ")) {
-            return new StoreException(
-                    detail.startsWith("there is nothing at /v1/state;")
-                            ? server
-                                    + " is a server of Revtree 0.2, and --server needs 0.3 or later; upgrade it, or use --store "
-                                    + server
-                            : server + " answers that " + detail.split(";", 2)[0] + "; check the path in the URL");
+        if (status == 404) {
+            return noRoute(request.route()); // whatever else is missing has a reason
         }
         FaultKind kind = named(FaultKind.values(), Answers.text(problem, "kind"));
         return switch (kind == null ? FaultKind.INVALID : kind) {
@@ -109,6 +105,15 @@ record Refusals(String server, Answers answers) {
         };
     }
 
+    private StoreException noRoute(String route) {
+        boolean hasPath = !URI.create(server).getRawPath().isEmpty();
+        return new StoreException(server
+                + (route.equals("/v1/state") && !hasPath
+                        ? " is a server of Revtree 0.2, and --server needs 0.3 or later; upgrade it, or use --store "
+                                + server
+                        : " has no route " + route + "; check the path in the URL, or upgrade the server"));
+    }
+
     private ConfigException exception(ApiRequest request, FaultReason reason, JsonObject problem) {
         return switch (reason) {
             case CONFLICTS -> new MergeConflictException(answers.conflicts(problem));
@@ -116,9 +121,7 @@ record Refusals(String server, Answers answers) {
                 String path = Answers.text(problem, "path");
                 String detail = Answers.text(problem, "detail");
                 yield new ShiftedElementException(
-                        path,
-                        Answers.text(problem, "container"),
-                        detail.startsWith(path + ": ") ? detail.substring(path.length() + 2) : detail);
+                        path, Answers.text(problem, "container"), RequestException.problemIn(detail, path));
             }
             case VIOLATIONS ->
                 new RuleViolationException(

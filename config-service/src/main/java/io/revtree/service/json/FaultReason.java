@@ -125,8 +125,6 @@ public enum FaultReason {
      * @param message its whole message
      */
     public ConfigException exception(@Nullable String path, String message) {
-        return path != null && message.startsWith(path + ": ")
-                ? create.apply(path, message.substring(path.length() + 2))
-                : create.apply("", message);
+        return create.apply(path == null ? "" : path, RequestException.problemIn(message, path));
     }
 }

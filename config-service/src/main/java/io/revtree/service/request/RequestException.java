@@ -2,6 +2,7 @@ package io.revtree.service.request;
 
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when the service refuses a request. The message names the problem and the remedy in words that suit every front end. */
 public final class RequestException extends ConfigException {
@@ -70,6 +71,14 @@ public final class RequestException extends ConfigException {
     /** Returns the kind of any fault that the service throws. Front ends call this instead of {@link FaultKind#of}. */
     public static FaultKind kindOf(Throwable fault) {
         return fault instanceof RequestException refused ? refused.reason.kind : FaultKind.of(fault);
+    }
+
+    /**
+     * Returns the problem in the message of a {@link ConfigException}, which has the documented form {@code path: problem}. The exception and
+     * the answer of a server have only the path as a member of its own.
+     */
+    public static String problemIn(String message, @Nullable String path) {
+        return path != null && message.startsWith(path + ": ") ? message.substring(path.length() + 2) : message;
     }
 
     /** Returns the reason. */

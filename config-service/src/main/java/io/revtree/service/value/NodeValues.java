@@ -80,7 +80,10 @@ public final class NodeValues {
         try {
             return use.get();
         } catch (InvalidPathException e) {
-            throw RequestException.unfit(String.valueOf(e.getMessage()).replaceFirst("^the node: ", ""));
+            RequestException refusal = RequestException.unfit(
+                    RequestException.problemIn(String.valueOf(e.getMessage()), NestedValue.NODE_NAME));
+            refusal.initCause(e.getCause());
+            throw refusal;
         }
     }
 }

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +42,8 @@ final class SearchedPath {
 
     /** The outcomes of the walks behind an Any, by their first steps. Without them, the time would be exponential in the number of Any. */
     private final Map<Start, Supplier<NestedValue>> behindAny = new HashMap<>();
+
+    private final Map<RequestException, Integer> refusedSteps = new HashMap<>();
 
     /**
      * The beginning of a walk.
@@ -120,8 +121,13 @@ final class SearchedPath {
         NestedValue element = place.toEdit(NEW_ELEMENT);
         if (step instanceof FieldPath.Match match) {
             FieldAssignment key = new FieldAssignment(match.field(), NodeValues.path(match.field()), "null");
-            NestedValue unused =
-                    new SearchedPath(key, schema, !match.value().isEmpty()).walk(element, new Start(0, isMarked));
+            try {
+                NestedValue unused =
+                        new SearchedPath(key, schema, !match.value().isEmpty()).walk(element, new Start(0, isMarked));
+            } catch (RequestException e) {
+                refusedSteps.put(e, i);
+                throw e;
+            }
         }
         return element;
     }
@@ -130,7 +136,7 @@ final class SearchedPath {
         try {
             return place.at(step);
         } catch (InvalidPathException e) {
-            throw refusal(i, String.valueOf(e.getMessage()).substring((e.path() + ": ").length()));
+            throw refusal(i, RequestException.problemIn(String.valueOf(e.getMessage()), e.path()));
         }
     }
 
@@ -209,9 +215,9 @@ final class SearchedPath {
         return NodeValues.of(schema, Any.getDefaultInstance());
     }
 
-    /** Returns the length of the path with which a refusal begins. The type that fits longest was probably meant. */
-    private static int reach(RequestException refusal) {
-        return Objects.requireNonNull(refusal.getMessage()).indexOf(": ");
+    /** Returns how many steps fit before a refusal: all, if the value was refused. The type that fits longest was probably meant. */
+    private int reach(RequestException refusal) {
+        return refusedSteps.getOrDefault(refusal, steps.size());
     }
 
     private NestedValue fitting(NestedValue place, boolean isBelowMark) {
@@ -266,6 +272,9 @@ final class SearchedPath {
 
     /** Returns the refusal of a step, at the place that it starts from. */
     private RequestException refusal(int step, String problem) {
-        return RequestException.unfit(step == 0 ? problem : new FieldPath(steps.subList(0, step)) + ": " + problem);
+        RequestException refusal =
+                RequestException.unfit(step == 0 ? problem : new FieldPath(steps.subList(0, step)) + ": " + problem);
+        refusedSteps.put(refusal, step);
+        return refusal;
     }
 }

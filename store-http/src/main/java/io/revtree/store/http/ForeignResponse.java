@@ -18,7 +18,6 @@ final class ForeignResponse {
 
     private static final Pattern DETAIL = Pattern.compile("\"detail\":\"((?:[^\"\\\\]++|\\\\.)*+)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([\"\\\\/])");
-    private static final Pattern ROLE = Pattern.compile("(.* has the role \\w+), and this needs .*");
 
     private static final String MAKE_TOKEN = "make one there with revtree token NAME --role admin";
 
@@ -53,10 +52,7 @@ final class ForeignResponse {
         }
         Matcher member = DETAIL.matcher(beginning(response));
         String detail = member.find() ? ESCAPE.matcher(member.group(1)).replaceAll("$1") : "it gives no reason";
-        Matcher role = ROLE.matcher(detail);
-        return role.matches()
-                ? " needs a token with the role admin, also for reading, and " + role.group(1) + "; " + MAKE_TOKEN
-                : " answers " + response.statusCode() + ": " + detail;
+        return " answers " + response.statusCode() + ": " + detail;
     }
 
     private static String byOther(HttpResponse<InputStream> response) {

@@ -39,7 +39,9 @@ final class RocksDbFaults {
         if (text.contains("While lock file") || text.contains("Failed to create lock file")) {
             return new StoreUnavailableException(
                     folder + " is held by " + folder.owner()
-                            + "; if that process serves the tree, go through it with --server URL; otherwise stop it,"
+                            + "; if that process serves the tree, go through it with --server URL, or, for a"
+                            + " command that needs the store itself, as an admin with"
+                            + " --store 'http://HOST:PORT?token=${env:REVTREE_TOKEN}'; otherwise stop it,"
                             + " or open the store only for reading",
                     e);
         }

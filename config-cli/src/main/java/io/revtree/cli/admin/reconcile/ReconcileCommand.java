@@ -14,7 +14,6 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.Output;
 import io.revtree.reconciler.Reconciler;
-import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -188,13 +187,7 @@ public final class ReconcileCommand extends ServiceCommand {
 
     private OpenTree open(StoreAddress store, @Nullable Keyring keyring, ConfigObserver observer) {
         String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
-        try {
-            return OpenTree.load(store.urlToWrite(), branch, "", keyring, observer);
-        } catch (StoreUnavailableException e) {
-            // RocksDB's advice for a store that a server holds is --server, which a reconciler refuses.
-            String instead = "--store 'http://HOST:PORT?token=${env:REVTREE_TOKEN}' as an admin";
-            throw new StoreUnavailableException(String.valueOf(e.getMessage()).replace("--server URL", instead), e);
-        }
+        return OpenTree.load(store.urlToWrite(), branch, "", keyring, observer);
     }
 
     /** Waits for the end of the command, and logs when a standby begins. The reconciler itself logs when it gets the lease. */

@@ -100,8 +100,7 @@ final class SecretOptions {
             if (problem.isEmpty()) {
                 plain.add(field);
             } else if (secret.contains(MARKED)) {
-                // The remedy behind the semicolon is for a field that was named.
-                notes.accept(field + " is sensitive, but is not made a secret: " + problem.split(";", 2)[0]);
+                notes.accept(field + " is sensitive, but is not made a secret: " + problem);
             }
         });
         if (!plain.isEmpty() && !secret.contains(MARKED)) {

@@ -69,13 +69,20 @@ public final class SideRefs {
 
     /** Returns the exception for damage at or below a ref. For a side ref, it names the records and the remedy. */
     public static CorruptObjectException explained(String ref, CorruptObjectException damage) {
-        return isSide(ref)
-                        && !isDerived(ref)
-                        && !String.valueOf(damage.getMessage()).endsWith(REMEDY)
+        return isSide(ref) && !isDerived(ref) && !(damage.getCause() instanceof RecordDamage)
                 ? new CorruptObjectException(
                         "Revtree's records in " + ref + " are damaged: " + damage.getMessage() + REMEDY,
-                        (Throwable) damage)
+                        new RecordDamage(damage))
                 : damage;
+    }
+
+    /** The cause of an exception that names the records already, so that an outer reader does not name them again. */
+    private static final class RecordDamage extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        RecordDamage(CorruptObjectException damage) {
+            super(damage);
+        }
     }
 
     /** Returns whether a ref is that of a users' branch. */

@@ -14,6 +14,7 @@ import io.revtree.Keyring;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +134,7 @@ enum OwnerOption {
         @Override
         @Nullable
         String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            return SecretMarks.typeProblem((FieldDescriptor) place);
+            return Objects.toString(SecretMarks.typeProblem((FieldDescriptor) place), null);
         }
     },
 

@@ -60,7 +60,7 @@ final class SecretMarks {
         List<String> problems = new ArrayList<>();
         for (String name : options.of(OwnerOption.SECRET).keySet()) {
             FieldDescriptor field = types.field(name);
-            String problem = field == null ? null : marks.problem(field);
+            Obstacle problem = field == null ? null : marks.problem(field);
             if (problem != null) {
                 problems.add(name + ": " + problem);
             }
@@ -105,48 +105,60 @@ final class SecretMarks {
         return typeName.replaceFirst("^\\.", "");
     }
 
-    /** Returns why no field of this type can be a secret, with the remedy; null if it can. */
-    static @Nullable String typeProblem(FieldDescriptor field) {
+    /** The reason why a field cannot be a secret, and the remedy for an owner who has marked it. */
+    record Obstacle(String reason, String remedy) {
+
+        @Override
+        public String toString() {
+            return reason + "; " + remedy;
+        }
+    }
+
+    /** Returns why no field of this type can be a secret; null if it can. */
+    static @Nullable Obstacle typeProblem(FieldDescriptor field) {
         if (field.getContainingType().getOptions().getMapEntry()) {
-            return "a part of a map's entry cannot be a secret; mark the map, which seals its values";
+            return new Obstacle("a part of a map's entry cannot be a secret", "mark the map, which seals its values");
         }
         if (isProtobufsOwn(field.getContainingType())) {
-            return "a field of protobuf's own types cannot be a secret; mark the field that holds the message";
+            return new Obstacle(
+                    "a field of protobuf's own types cannot be a secret", "mark the field that holds the message");
         }
         FieldDescriptor value = field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
         return isText(value) || SchemaTypes.isMessage(value)
                 ? null
-                : "only strings, bytes and messages can be secrets, but this field holds %s; remove the mark"
-                        .formatted(value.getType().name().toLowerCase(Locale.ROOT));
+                : new Obstacle(
+                        "only strings, bytes and messages can be secrets, but this field holds %s"
+                                .formatted(value.getType().name().toLowerCase(Locale.ROOT)),
+                        "remove the mark");
     }
 
-    /** Returns why a field cannot be a secret, with the remedy; null if it can. */
+    /** Returns why a field cannot be a secret; null if it can. */
     @Nullable
-    String problem(FieldDescriptor field) {
-        String ofType = typeProblem(field);
+    Obstacle problem(FieldDescriptor field) {
+        Obstacle ofType = typeProblem(field);
         if (ofType != null) {
             return ofType;
         }
         if (types.isChild(field)) {
-            return "a child cannot be a secret; mark the fields of its message instead";
+            return new Obstacle("a child cannot be a secret", "mark the fields of its message instead");
         }
         String key = keys.get(field.getFullName());
         String use = key != null ? key : comparedAs(field);
         if (use != null) {
-            return "it is %s, which cannot be a secret; remove one of the two".formatted(use);
+            return new Obstacle("it is %s, which cannot be a secret".formatted(use), "remove one of the two");
         }
         Set<FieldDescriptor> below = below(List.of(field));
-        String obstacle = below.stream()
+        String usedBelow = below.stream()
                 .filter(each -> useBelowMark(each) != null)
                 .map(each -> each.getFullName() + " below it is " + useBelowMark(each))
                 .min(String::compareTo)
                 .orElse(null);
-        if (obstacle != null) {
-            return obstacle + ", which cannot be sealed; mark single fields of its message instead";
+        if (usedBelow != null) {
+            return new Obstacle(usedBelow + ", which cannot be sealed", "mark single fields of its message instead");
         }
         return isText(field) || isAny(field) || below.stream().anyMatch(each -> isText(each) || isAny(each))
                 ? null
-                : "it has no string and no bytes below it, so nothing would be sealed; remove the mark";
+                : new Obstacle("it has no string and no bytes below it, so nothing would be sealed", "remove the mark");
     }
 
     /** The key field of a type is an ordinary one where the message is not an element of its container or list. */

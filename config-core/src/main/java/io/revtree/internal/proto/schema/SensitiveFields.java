@@ -6,7 +6,6 @@ import io.revtree.internal.proto.schema.OwnerOptions.Slot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,7 +30,10 @@ public final class SensitiveFields {
         types.byName().values().stream()
                 .flatMap(type -> type.getFields().stream())
                 .filter(SensitiveFields::isSensitive)
-                .forEach(field -> found.put(field.getFullName(), Objects.requireNonNullElse(marks.problem(field), "")));
+                .forEach(field -> {
+                    SecretMarks.Obstacle obstacle = marks.problem(field);
+                    found.put(field.getFullName(), obstacle == null ? "" : obstacle.reason());
+                });
         return found;
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
+import io.revtree.SecretException;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
@@ -136,9 +137,11 @@ final class ListElements extends Parts {
         }
         NestedValue absent = new NestedValue(this, items.size(), list, null);
         if (isSecret(absent, field) || all().stream().anyMatch(element -> isSecret(element, field))) {
-            throw whole.refusal(
+            InvalidPathException refusal = whole.refusal(
                     field + " is a secret, whose plain value selects no element; name the element by another"
                             + " field or by its position");
+            refusal.initCause(new SecretException(null, field + " is a secret"));
+            throw refusal;
         }
     }
 

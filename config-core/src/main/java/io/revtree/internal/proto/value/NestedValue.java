@@ -30,6 +30,9 @@ public final class NestedValue implements FieldValue {
     static final String TOO_DEEP =
             "the value would nest too deeply for protobuf, which reads 100 messages within one another, or 33 objects of free JSON";
 
+    /** The path of a fault at the node itself, whose field path is empty. */
+    public static final String NODE_NAME = "the node";
+
     /** The most levels that an edit adds: as many as protobuf reads. */
     private static final int NEW_LEVELS_MAX = 100;
 
@@ -300,7 +303,7 @@ public final class NestedValue implements FieldValue {
 
     /** Returns the fault of a path that cannot go on from this value. */
     InvalidPathException refusal(String problem) {
-        return new InvalidPathException(isNode ? "the node" : path().toString(), problem);
+        return new InvalidPathException(isNode ? NODE_NAME : path().toString(), problem);
     }
 
     /**
