@@ -49,9 +49,6 @@ module io.revtree {
             io.revtree.server,
             io.revtree.service,
             io.revtree.spring;
-    exports io.revtree.internal.proto.schema to
-            io.revtree.server,
-            io.revtree.service;
 
     uses io.revtree.spi.RuleCompiler;
     uses io.revtree.spi.SecretCipher;

@@ -3,10 +3,16 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.SessionRefs;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.workflow.ledger.Ledger;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
 final class CoreBridge implements Bridge {
+
+    @Override
+    public TreeSchema compiled(Schema schema) {
+        return schema.tree();
+    }
 
     @Override
     public Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type) {

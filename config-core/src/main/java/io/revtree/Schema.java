@@ -11,6 +11,7 @@ import io.revtree.internal.proto.schema.OwnerOptions;
 import io.revtree.internal.proto.schema.SecretComparison;
 import io.revtree.internal.proto.schema.SensitiveFields;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.proto.value.LeafDiff;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
@@ -188,7 +189,9 @@ public final class Schema {
      * @return the differences in the order of the node's JSON; none if the node was added or removed
      */
     public List<LeafChange> leaves(ConfigChange change) {
-        return LeafDiff.of(ValueTypes.of(tree), change);
+        return LeafDiff.of(ValueTypes.of(tree), change).stream()
+                .map(ChangedLeaf::toPublic)
+                .toList();
     }
 
     /**

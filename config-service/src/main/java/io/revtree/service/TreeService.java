@@ -7,12 +7,13 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
-import io.revtree.LeafChange;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -182,9 +183,9 @@ public interface TreeService {
     Schema schemaOf(Descriptor type);
 
     /** Returns the smallest differences within a change of an answer; none for an added or removed node. */
-    default List<LeafChange> leaves(ConfigChange change) {
+    default List<ChangedLeaf> leaves(ConfigChange change) {
         Message node = change.before() == null ? null : change.after();
-        return node == null ? List.of() : schemaOf(node.getDescriptorForType()).leaves(change);
+        return node == null ? List.of() : Bridge.leaves(schemaOf(node.getDescriptorForType()), change);
     }
 
     /** Returns the JSON codec for the messages of answers, which reads and writes each by its own schema. */

@@ -2,14 +2,23 @@ package io.revtree.internal.bridge;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.Schema;
 import io.revtree.internal.commit.repository.UserName;
+import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.proto.value.ChangedLeaf;
+import io.revtree.internal.proto.value.LeafDiff;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.workflow.ledger.Ledger;
 import java.lang.reflect.Constructor;
+import java.util.List;
 
 /** The operations of the public classes that only Revtree's own modules may call. Here they add no public name, which would be for ever. */
+@SuppressWarnings("exports") // each module sees the results that it needs
 public interface Bridge {
 
     /** The implementation, which stands beside the public classes and is not public itself. */
@@ -26,6 +35,19 @@ public interface Bridge {
             throw new LinkageError(
                     "the jar of config-core lacks io.revtree.CoreBridge; keep that class when shrinking it", e);
         }
+    }
+
+    /** Returns a schema as the core has compiled it, for the other classes of this package. */
+    TreeSchema compiled(Schema schema);
+
+    /** Returns a node as a value. */
+    static NestedValue valueOf(Schema schema, Message node) {
+        return NestedValue.of(ValueTypes.of(CORE.compiled(schema)), node);
+    }
+
+    /** Returns the leaves that {@link Schema#leaves} returns, with all that is known of their values. */
+    static List<ChangedLeaf> leaves(Schema schema, ConfigChange change) {
+        return LeafDiff.of(ValueTypes.of(CORE.compiled(schema)), change);
     }
 
     /** Registers a reconciler, and returns its records. */

@@ -31,6 +31,7 @@ public final class StoredRefs {
         return names(store, HeadRef.PREFIX + SideRefs.RECONCILER).sorted().toList();
     }
 
+    /** Leaves out Revtree's own refs, whose names begin with a tilde. */
     private static Stream<String> names(KvStore store, String prefix) {
         return store.listRefs(prefix).keySet().stream()
                 .map(ref -> ref.substring(prefix.length()))

@@ -1,4 +1,4 @@
-/** The way by which Revtree's other modules reach the internals of a tree. {@code BridgeTest} in integration-tests lists all else that they use. */
+/** The way by which Revtree's other modules reach the internals of a tree. {@code BridgeTest} lists all else that they use. */
 @NullMarked
 package io.revtree.internal.bridge;
 

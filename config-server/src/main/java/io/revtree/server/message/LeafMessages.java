@@ -1,8 +1,8 @@
 package io.revtree.server.message;
 
 import io.revtree.FieldValue;
-import io.revtree.LeafChange;
 import io.revtree.LeafOrigin;
+import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.service.json.LeafJson;
 import io.revtree.v1.TreeProtos;
 import java.util.List;
@@ -13,13 +13,13 @@ public final class LeafMessages {
     private LeafMessages() {}
 
     /** Returns a change with its first leaves. */
-    public static TreeProtos.Change withLeaves(TreeProtos.Change change, List<LeafChange> leaves) {
+    public static TreeProtos.Change withLeaves(TreeProtos.Change change, List<ChangedLeaf> leaves) {
         TreeProtos.Change.Builder built = change.toBuilder().setLeafCount(leaves.size());
         leaves.stream().limit(LeafJson.LEAVES_MAX).forEach(leaf -> built.addLeaves(leaf(leaf)));
         return built.build();
     }
 
-    private static TreeProtos.LeafChange leaf(LeafChange leaf) {
+    private static TreeProtos.LeafChange leaf(ChangedLeaf leaf) {
         TreeProtos.LeafChange.Builder built = TreeProtos.LeafChange.newBuilder()
                 .setPath(leaf.path())
                 .setField(leaf.field().toString())

@@ -6,12 +6,10 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Region.Extent;
 import io.revtree.Schema;
-import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
-import io.revtree.service.value.PathDeclaration;
-import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -71,9 +69,8 @@ public record NamedPaths(ReadFilter filter, ConfigSnapshot state, Function<Descr
         Descriptor root = state.get("/").getDescriptorForType();
         if (filter.extent(state, add.path()) != Extent.ALL
                 && TypedPath.of(root, container).isContainer()) {
-            ChildField field = Objects.requireNonNull(
-                    PathDeclaration.of(schemas.apply(root), container).field());
-            String key = field.key().format(PathDeclaration.keyOf(field, add.value(), 0, add.path()));
+            PathDeclaration field = PathDeclaration.of(schemas.apply(root), container);
+            String key = field.keyOf(add.value(), 0, add.path());
             filter.requireFields(state, container.with(key).toString());
         }
     }

@@ -79,7 +79,7 @@ public final class FileSchemas {
             write(
                     folder.resolve(DIRECTORY),
                     name,
-                    JsonSchema.of(codec, schema.secretFields(), kind.level.descriptor, elsewhere(kind.level)));
+                    JsonSchema.of(codec, schema.secretFields(), kind.level.declared.type(), elsewhere(kind.level)));
             String url = "." + top + DIRECTORY + "/" + name;
             String glob = top + (kind.glob.isEmpty() ? FileNames.ROOT : kind.glob.substring(1));
             forYaml.add(url, list(glob + ".yaml", glob + ".yml"));

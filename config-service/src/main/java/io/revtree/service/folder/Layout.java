@@ -3,10 +3,8 @@ package io.revtree.service.folder;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
-import io.revtree.InvalidPathException;
 import io.revtree.Schema;
-import io.revtree.internal.proto.schema.Key;
-import io.revtree.internal.proto.schema.KeyShape;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.text.InputException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -128,7 +126,7 @@ final class Layout {
         return level;
     }
 
-    /** Returns the node of a file, or throws a {@link InputException} that says why it has none. */
+    /** Returns the node of a file, or throws an {@link InputException} that says why it has none. */
     private NodeFile file(String name) {
         String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");
         List<String> segments = new ArrayList<>();
@@ -153,23 +151,16 @@ final class Layout {
         if (!above.isContainer) {
             return segment;
         }
-        KeyShape shape = Objects.requireNonNull(above.field).key();
-        Key key = parsed(shape, segment);
+        PathDeclaration container = above.declared;
+        String key = container.canonicalKey(segment);
         if (key == null) {
-            Key meant = parsed(shape, NUMBER_PADDING.matcher(segment).replaceAll("$1"));
+            String meant =
+                    container.canonicalKey(NUMBER_PADDING.matcher(segment).replaceAll("$1"));
             String remedy = meant == null
-                    ? "a key is " + shape.expected()
-                    : "rename it to " + FileNames.of(shape.format(meant)).get(0) + ending;
-            throw new InputException("the name '" + name + "' is not a key of " + above.field.name() + "; " + remedy);
+                    ? "a key is " + container.expectedKey()
+                    : "rename it to " + FileNames.of(meant).get(0) + ending;
+            throw new InputException("the name '" + name + "' is not a key of " + container.name() + "; " + remedy);
         }
-        return shape.format(key);
-    }
-
-    private static @Nullable Key parsed(KeyShape shape, String segment) {
-        try {
-            return shape.parse(segment);
-        } catch (InvalidPathException e) {
-            return null; // a long key of the manifest can have a bad escape
-        }
+        return key;
     }
 }

@@ -1,14 +1,11 @@
 package io.revtree.service.folder;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.Schema;
-import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.service.value.PathDeclaration;
+import io.revtree.internal.bridge.PathDeclaration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,15 +17,7 @@ final class Level {
 
     private static final String ANY = "*";
 
-    /** The type of the node, or of the container's children. */
-    final NodeType type;
-
-    /** The same type, with the descriptor that the tree's messages have. */
-    final Descriptor descriptor;
-
-    /** The last field of the path; null for the root. */
-    final @Nullable ChildField field;
-
+    final PathDeclaration declared;
     final boolean isContainer;
 
     /** True if the node has a file of its own. */
@@ -43,21 +32,12 @@ final class Level {
     private final List<FieldDescriptor> keyFields;
 
     /** @param rests the segments of the patterns that lead here, from here on */
-    private Level(
-            NodeType type,
-            Descriptor descriptor,
-            @Nullable ChildField field,
-            boolean isContainer,
-            List<List<String>> rests) {
-        this.type = type;
-        this.descriptor = descriptor;
-        this.field = field;
+    private Level(PathDeclaration declared, boolean isContainer, List<List<String>> rests) {
+        this.declared = declared;
         this.isContainer = isContainer;
-        this.keyFields = field == null
-                ? List.of()
-                : field.key().fieldNames().stream()
-                        .map(descriptor::findFieldByName)
-                        .toList();
+        this.keyFields = declared.keyFields().stream()
+                .map(declared.type()::findFieldByName)
+                .toList();
         this.isFile = rests.contains(List.<String>of());
         for (List<String> rest : rests) {
             if (!rest.isEmpty() && !rest.get(0).equals(ANY)) {
@@ -70,9 +50,7 @@ final class Level {
     /** Returns the level of the root. */
     static Level root(Schema schema, FilePatterns patterns) {
         return new Level(
-                PathDeclaration.of(schema, ConfigPath.ROOT).type(),
-                schema.root(),
-                null,
+                PathDeclaration.of(schema, ConfigPath.ROOT),
                 false,
                 patterns.patterns().stream()
                         .map(pattern -> ConfigPath.parse(pattern).segments())
@@ -81,11 +59,10 @@ final class Level {
 
     private Level step(String segment, List<List<String>> rests) {
         if (isContainer) {
-            return new Level(type, descriptor, field, false, after(segment, rests));
+            return new Level(declared, false, after(segment, rests));
         }
-        ChildField child = Objects.requireNonNull(type.child(segment));
-        Descriptor childType = descriptor.findFieldByNumber(child.number()).getMessageType();
-        return new Level(child.type(), childType, child, child.isContainer(), after(segment, rests));
+        PathDeclaration child = Objects.requireNonNull(declared.child(segment));
+        return new Level(child, child.isContainer(), after(segment, rests));
     }
 
     private static List<List<String>> after(String segment, List<List<String>> rests) {
@@ -109,38 +86,16 @@ final class Level {
 
     /** Returns whether a file has the content of a node at this level. It may list children with keys in any order. */
     boolean isSame(Message file, Message node) {
-        return file.equals(node) || sorted(type, file).equals(node);
-    }
-
-    private static Message sorted(NodeType type, Message node) {
-        Message.Builder sorted = node.toBuilder();
-        for (ChildField child : type.children()) {
-            FieldDescriptor field = node.getDescriptorForType().findFieldByNumber(child.number());
-            if (node.getField(field) instanceof List<?> children) {
-                sorted.setField(
-                        field,
-                        children.stream()
-                                .map(each -> Map.entry(
-                                        PathDeclaration.keyOf(child, (Message) each, 0, child.name()),
-                                        sorted(child.type(), (Message) each)))
-                                .sorted(Map.Entry.comparingByKey())
-                                .map(Map.Entry::getValue)
-                                .toList());
-            } else if (node.hasField(field)) {
-                sorted.setField(field, sorted(child.type(), (Message) node.getField(field)));
-            }
-        }
-        return sorted.buildPartial();
+        return file.equals(node) || declared.sorted(file).equals(node);
     }
 
     /** Returns the key of a child at this level, as a path has it. */
     String keyOf(Message child) {
-        ChildField container = Objects.requireNonNull(field);
         Message.Builder key = child.newBuilderForType(); // encoding all of the child would cost by its size
         for (FieldDescriptor part : keyFields) {
             FieldDescriptor own = child.getDescriptorForType().findFieldByNumber(part.getNumber());
             key.setField(own, child.getField(own));
         }
-        return container.key().format(PathDeclaration.keyOf(container, key.buildPartial(), 0, container.name()));
+        return declared.keyOf(key.buildPartial(), 0, declared.name());
     }
 }

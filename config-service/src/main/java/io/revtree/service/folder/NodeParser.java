@@ -5,17 +5,17 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.Violation;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.text.ChildKeys;
@@ -23,7 +23,6 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.ParsedValue;
-import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.ArrayList;
@@ -61,12 +60,11 @@ final class NodeParser {
         try {
             JsonSource text = completed(file);
             Level level = file.level();
-            Message node = codec.readWhole(text, level.descriptor);
+            Message node = codec.readWhole(text, level.declared.type());
             Checks checks = new Checks(file, text, node, faults);
             checks.checkKey();
-            if (repeatsKey(level.type, node)) {
-                new ChildKeys(new Json(codec), new PathDeclaration(level.type, level.field), file.path(), text)
-                        .checkNode(node);
+            if (repeatsKey(level.declared, node)) {
+                new ChildKeys(new Json(codec), level.declared, file.path(), text).checkNode(node);
             }
             if (!level.named.isEmpty()) {
                 checks.checkChildren();
@@ -84,17 +82,17 @@ final class NodeParser {
     }
 
     /** Returns whether two children in one container below a node have the same key. It is much cheaper than finding their lines. */
-    private static boolean repeatsKey(NodeType type, Message node) {
-        for (ChildField child : type.children()) {
-            FieldDescriptor field = node.getDescriptorForType().findFieldByNumber(child.number());
+    private static boolean repeatsKey(PathDeclaration declared, Message node) {
+        for (PathDeclaration child : declared.children()) {
+            FieldDescriptor field = child.fieldIn(node);
             if (!child.isContainer()) {
-                if (node.hasField(field) && repeatsKey(child.type(), (Message) node.getField(field))) {
+                if (node.hasField(field) && repeatsKey(child, (Message) node.getField(field))) {
                     return true;
                 }
                 continue;
             }
             int count = node.getRepeatedFieldCount(field);
-            List<String> names = count < 2 ? List.of() : child.key().fieldNames();
+            List<String> names = count < 2 ? List.of() : child.keyFields();
             Set<List<Object>> keys = new HashSet<>();
             for (int i = 0; i < count; i++) {
                 Message element = (Message) node.getRepeatedField(field, i);
@@ -103,7 +101,7 @@ final class NodeParser {
                     Object part = element.getField(field.getMessageType().findFieldByName(name));
                     key.add(part instanceof EnumValueDescriptor named ? named.getNumber() : part);
                 }
-                if ((!names.isEmpty() && !keys.add(key)) || repeatsKey(child.type(), element)) {
+                if ((!names.isEmpty() && !keys.add(key)) || repeatsKey(child, element)) {
                     return true;
                 }
             }
@@ -125,7 +123,7 @@ final class NodeParser {
     private JsonSource completed(NodeFile file) {
         Level level = file.level();
         JsonSource text = source(file);
-        JsonElement value = codec.parse(text, level.descriptor);
+        JsonElement value = codec.parse(text, level.declared.type());
         if (value instanceof JsonObject members) {
             members.remove(EDITOR_SCHEMA);
             List<FieldDescriptor> fields = level.keyFields();
@@ -134,7 +132,8 @@ final class NodeParser {
                 if (!members.has(field.getName()) && !members.has(field.getJsonName())) {
                     String part = keyOf(file).split(",", -1)[i];
                     // A key field that is unset in the tree is not exported, and must stay unset.
-                    if (!part.equals(level.keyOf(level.type.defaultInstance()).split(",", -1)[i])) {
+                    if (!part.equals(level.keyOf(DynamicMessage.getDefaultInstance(level.declared.type()))
+                            .split(",", -1)[i])) {
                         members.add(field.getName(), keyValue(field, ConfigPath.decode(part, part)));
                     }
                 }

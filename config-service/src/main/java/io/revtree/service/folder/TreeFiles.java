@@ -3,12 +3,11 @@ package io.revtree.service.folder;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.TreeState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -56,8 +55,8 @@ final class TreeFiles {
             return state.get(path.toString(), -1);
         }
         Message.Builder node = state.get(path.toString(), 0).toBuilder();
-        for (ChildField child : level.type.children()) {
-            FieldDescriptor field = node.getDescriptorForType().findFieldByNumber(child.number());
+        for (PathDeclaration child : level.declared.children()) {
+            FieldDescriptor field = child.fieldIn(node);
             String place = path.field(child.name()).toString();
             if (child.isContainer()) {
                 try (Stream<Message> children = state.list(place, -1)) {
@@ -77,8 +76,7 @@ final class TreeFiles {
             counter.run();
         }
         level.named.forEach((name, below) -> {
-            int number = Objects.requireNonNull(below.field).number();
-            FieldDescriptor field = node.getDescriptorForType().findFieldByNumber(number);
+            FieldDescriptor field = below.declared.fieldIn(node);
             if (node.getField(field) instanceof List<?> children) {
                 children.forEach(child -> addChild(below, path.field(name), (Message) child));
             } else if (node.hasField(field)) {

@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.FieldValue;
 import io.revtree.LeafChange;
 import io.revtree.LeafOrigin;
+import io.revtree.internal.proto.value.ChangedLeaf;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +21,10 @@ public final class LeafJson {
     private LeafJson() {}
 
     /** Writes the members {@code leaf_count} and {@code leaves} of a change. */
-    static void changes(JsonWriter out, List<LeafChange> leaves) throws IOException {
+    static void changes(JsonWriter out, List<ChangedLeaf> leaves) throws IOException {
         out.name("leaf_count").value(leaves.size());
         out.name("leaves").beginArray();
-        for (LeafChange leaf : leaves.subList(0, Math.min(leaves.size(), LEAVES_MAX))) {
+        for (ChangedLeaf leaf : leaves.subList(0, Math.min(leaves.size(), LEAVES_MAX))) {
             out.beginObject();
             out.name("path").value(leaf.path());
             out.name("field").value(leaf.field().toString());
@@ -36,7 +37,7 @@ public final class LeafJson {
     }
 
     /** Returns whether an answer has the values of a leaf. They would say nothing about a move or another encoding. */
-    public static boolean hasValues(LeafChange leaf) {
+    public static boolean hasValues(ChangedLeaf leaf) {
         return leaf.kind() != LeafChange.Kind.MOVED && leaf.kind() != LeafChange.Kind.REENCODED;
     }
 

@@ -7,16 +7,14 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Region;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
-import io.revtree.service.value.PathDeclaration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -144,11 +142,9 @@ final class EditRun implements Consumer<ConfigTransaction> {
         if (children.isEmpty()) {
             return byKey;
         }
-        ChildField field = Objects.requireNonNull(
-                PathDeclaration.of(schemaOf.apply(head.get("/").getDescriptorForType()), container)
-                        .field());
+        PathDeclaration field = PathDeclaration.of(schemaOf.apply(head.get("/").getDescriptorForType()), container);
         for (Message child : children) {
-            String key = field.key().format(PathDeclaration.keyOf(field, child, byKey.size(), container.toString()));
+            String key = field.keyOf(child, byKey.size(), container.toString());
             if (byKey.putIfAbsent(key, child) != null) {
                 throw RequestException.unfit(
                         container.with(key) + ": two children have this key; give each child its own");

@@ -19,8 +19,8 @@ import io.revtree.Reference;
 import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.Violations;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
@@ -33,7 +33,6 @@ import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
-import io.revtree.service.value.PathDeclaration;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -212,12 +211,9 @@ class SnapshotState implements TreeState {
             return readable(snapshot.referredContainers(path));
         }
         // Any key will do. The containers below a new child have no path yet.
-        ChildField field = Objects.requireNonNull(
-                PathDeclaration.of(schema(), place.path()).field());
+        PathDeclaration field = PathDeclaration.of(schema(), place.path());
         Message empty = DynamicMessage.getDefaultInstance(place.type());
-        String child = place.path()
-                .with(field.key().format(PathDeclaration.keyOf(field, empty, 0, path)))
-                .toString();
+        String child = place.path().with(field.keyOf(empty, 0, path)).toString();
         Map<String, String> containers = readable(snapshot.referredContainers(child));
         containers.values().removeIf(container -> container.startsWith(child + "/"));
         return containers;

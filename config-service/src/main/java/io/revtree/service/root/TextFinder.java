@@ -4,13 +4,13 @@ import com.google.gson.JsonParser;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.FieldPath;
-import io.revtree.FieldValue;
 import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.TextMatches;
 import io.revtree.service.request.TextSearch;
+import io.revtree.service.value.NodeValues;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -65,14 +65,14 @@ final class TextFinder {
     }
 
     private TextMatches.@Nullable Match match(FoundNode node) {
-        List<FieldValue> leaves = new ArrayList<>();
-        schema.get(node.message(), FieldPath.NODE).parts().forEach(part -> collect(part, leaves));
+        List<NestedValue> leaves = new ArrayList<>();
+        NodeValues.of(schema, node.message()).parts().forEach(part -> collect(part, leaves));
         if (leaves.isEmpty()) {
             // A key is a leaf of its node. Only one of several fields has a text that no leaf has.
             String key = node.path().substring(node.path().lastIndexOf('/') + 1);
             return key.contains(",") && has(key) ? new TextMatches.Match(node.path(), "", excerpt(key), 1) : null;
         }
-        FieldValue best = leaves.stream()
+        NestedValue best = leaves.stream()
                 .filter(leaf -> sought.matcher(text(leaf)).matches())
                 .findFirst()
                 .orElse(leaves.get(0));
@@ -80,22 +80,22 @@ final class TextFinder {
     }
 
     /** Adds the leaves that have the text, and the entries of maps whose keys have it. */
-    private void collect(FieldValue value, List<FieldValue> found) {
-        List<? extends FieldValue> parts = value.parts();
+    private void collect(NestedValue value, List<NestedValue> found) {
+        List<NestedValue> parts = value.parts();
         if ((parts.isEmpty() && has(text(value))) || hasInKey(value)) {
             found.add(value);
         }
         parts.forEach(part -> collect(part, found));
     }
 
-    private boolean hasInKey(FieldValue value) {
+    private boolean hasInKey(NestedValue value) {
         List<FieldPath.Step> steps = value.path().steps();
         return steps.get(steps.size() - 1) instanceof FieldPath.Key entry && has(entry.key());
     }
 
     /** Returns a value as people read it: its JSON, without the quotes of a text. A secret is empty, so that no search finds it. */
-    private static String text(FieldValue value) {
-        if (value instanceof NestedValue nested && nested.isSecretText()) {
+    private static String text(NestedValue value) {
+        if (value.isSecretText()) {
             return "";
         }
         if (value.value() instanceof String text) {

@@ -2,9 +2,8 @@ package io.revtree.service.summary;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
-import io.revtree.FieldValue;
-import io.revtree.LeafChange;
 import io.revtree.Schema;
+import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.proto.value.NestedValue;
 import java.util.Map;
 import java.util.Objects;
@@ -17,14 +16,14 @@ final class FollowingLeaves {
     private FollowingLeaves() {}
 
     /** Returns whether a leaf of a moved node changes from a part of the old key to a part of the new one. */
-    static boolean isKey(Schema schema, LeafChange leaf, String from, String to) {
+    static boolean isKey(Schema schema, ChangedLeaf leaf, String from, String to) {
         return declaredContainer(schema, leaf) == null && isKeyPart(leaf.before(), from) && isKeyPart(leaf.after(), to);
     }
 
-    private static boolean isKeyPart(@Nullable FieldValue value, String path) {
-        return !(value instanceof NestedValue set)
+    private static boolean isKeyPart(@Nullable NestedValue value, String path) {
+        return value == null
                 || Stream.of(key(path).split(",", -1))
-                        .anyMatch(part -> ConfigPath.decode(part, path).equals(set.text()));
+                        .anyMatch(part -> ConfigPath.decode(part, path).equals(value.text()));
     }
 
     /**
@@ -32,10 +31,11 @@ final class FollowingLeaves {
      *
      * @param moves the moves by their new paths
      */
-    static @Nullable ChangeGroup followedMove(Schema schema, LeafChange leaf, Map<String, ChangeGroup> moves) {
+    static @Nullable ChangeGroup followedMove(Schema schema, ChangedLeaf leaf, Map<String, ChangeGroup> moves) {
         String declared = declaredContainer(schema, leaf);
-        if (declared == null
-                || !(leaf.before() instanceof NestedValue was && leaf.after() instanceof NestedValue now)) {
+        NestedValue was = leaf.before();
+        NestedValue now = leaf.after();
+        if (declared == null || was == null || now == null) {
             return null;
         }
         String container = resolve(leaf.path(), declared);
@@ -52,8 +52,8 @@ final class FollowingLeaves {
         return text.contains(",") ? Stream.of(ConfigPath.encode(text), text) : Stream.of(ConfigPath.encode(text));
     }
 
-    private static @Nullable String declaredContainer(Schema schema, LeafChange leaf) {
-        NestedValue value = (NestedValue) leaf.subject();
+    private static @Nullable String declaredContainer(Schema schema, ChangedLeaf leaf) {
+        NestedValue value = leaf.subject();
         FieldDescriptor field = (value.isEntry() ? Objects.requireNonNull(value.above()) : value).field();
         return field == null ? null : schema.references().get(field.getFullName());
     }

@@ -3,8 +3,8 @@ package io.revtree.service.summary;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
-import io.revtree.LeafChange;
 import io.revtree.Schema;
+import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeService;
@@ -114,8 +114,8 @@ final class Grouping {
         paired.set(arrival.position);
         move.positions().add(departure.position);
         ConfigChange edit = between(departure.change, arrival.change, List.of());
-        List<LeafChange> leaves = tree.leaves(edit);
-        List<LeafChange> others = leaves.stream()
+        List<ChangedLeaf> leaves = tree.leaves(edit);
+        List<ChangedLeaf> others = leaves.stream()
                 .filter(leaf -> countReference(edit, leaf) == null)
                 .filter(leaf ->
                         !(path.equals(move.path()) && FollowingLeaves.isKey(schemaOf(edit), leaf, path, edit.path())))
@@ -128,7 +128,7 @@ final class Grouping {
         }
     }
 
-    private static ConfigChange between(ConfigChange removal, ConfigChange addition, List<LeafChange> leaves) {
+    private static ConfigChange between(ConfigChange removal, ConfigChange addition, List<ChangedLeaf> leaves) {
         return new ConfigChange(
                 addition.path(),
                 addition.kind() == ChangeKind.LIST ? ChangeKind.LIST : ChangeKind.UPDATE,
@@ -145,7 +145,7 @@ final class Grouping {
     }
 
     /** Counts a leaf that follows a move, and returns that move; null for any other leaf. */
-    private @Nullable ChangeGroup countReference(ConfigChange change, LeafChange leaf) {
+    private @Nullable ChangeGroup countReference(ConfigChange change, ChangedLeaf leaf) {
         ChangeGroup move = moves.isEmpty() ? null : FollowingLeaves.followedMove(schemaOf(change), leaf, moves);
         if (move != null) {
             references.merge(Objects.requireNonNull(move.to()), 1, Integer::sum);
@@ -161,7 +161,7 @@ final class Grouping {
             addToSubtree(change.before() == null ? Kind.ADD : Kind.REMOVE, each);
             return;
         }
-        List<LeafChange> leaves = tree.leaves(change);
+        List<ChangedLeaf> leaves = tree.leaves(change);
         List<ChangeGroup> followed = leaves.stream()
                 .map(leaf -> countReference(change, leaf))
                 .filter(Objects::nonNull)
@@ -183,7 +183,7 @@ final class Grouping {
         group.positions().add(each.position);
     }
 
-    private void addEdit(Numbered each, List<LeafChange> leaves) {
+    private void addEdit(Numbered each, List<ChangedLeaf> leaves) {
         ConfigChange change = each.change;
         StringJoiner edit = new StringJoiner("\n");
         edit.add(
@@ -193,7 +193,7 @@ final class Grouping {
                                 .getDescriptorForType()
                                 .getFullName());
         edit.add(change.changedFieldPaths().toString());
-        for (LeafChange leaf : leaves) {
+        for (ChangedLeaf leaf : leaves) {
             edit.add(leaf.path().replace(change.path(), "") + " " + leaf.kind());
             Stream.of(leaf.before(), leaf.after())
                     .forEach(side -> edit.add(side == null ? "" : side.path() + " " + side.json()));

@@ -5,6 +5,7 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
@@ -21,7 +22,7 @@ public final class NodeValues {
 
     /** Returns a node as the value from which field paths lead. */
     public static NestedValue of(Schema schema, Message node) {
-        return (NestedValue) schema.get(node, FieldPath.NODE);
+        return Bridge.valueOf(schema, node);
     }
 
     /** Parses a field path. */

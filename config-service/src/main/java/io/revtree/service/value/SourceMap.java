@@ -7,17 +7,15 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.json.ValuePositions;
-import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.NestedValue;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +47,7 @@ public final class SourceMap {
 
         /** Returns the map of a text that is the node at a canonical path, with everything below it. */
         public SourceMap ofNode(ConfigPath path, Message node) {
-            return new SourceMap(this, path, (place, written) -> new Node(schema, place.type(), node, written));
+            return new SourceMap(this, path, (place, written) -> new Node(schema, place, node, written));
         }
 
         /** Returns the map of a text that lists all children of a container. */
@@ -158,15 +156,15 @@ public final class SourceMap {
 
     private static final class Node implements Part {
         private final Schema schema;
-        private final NodeType type;
+        private final PathDeclaration declared;
         private final Message message;
         private final ValuePositions written;
         private final FieldPositions values;
         private final Map<String, Part> children = new HashMap<>();
 
-        Node(Schema schema, NodeType type, Message message, ValuePositions written) {
+        Node(Schema schema, PathDeclaration declared, Message message, ValuePositions written) {
             this.schema = schema;
-            this.type = type;
+            this.declared = declared;
             this.message = message;
             this.written = written;
             this.values = new FieldPositions(NodeValues.of(schema, message));
@@ -174,24 +172,19 @@ public final class SourceMap {
 
         @Override
         public @Nullable Part child(String segment) {
-            ChildField child = type.child(segment);
+            PathDeclaration child = declared.child(segment);
             if (child == null) {
                 return null;
             }
-            FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(child.number());
+            FieldDescriptor field = child.fieldIn(message);
             ValuePositions member = FieldPositions.member(written, field);
             return member == null
                     ? null
                     : children.computeIfAbsent(
                             segment,
                             unused -> message.getField(field) instanceof List<?> list
-                                    ? new Container(
-                                            schema,
-                                            new PathDeclaration(child.type(), child),
-                                            list,
-                                            member.elements(),
-                                            0)
-                                    : new Node(schema, child.type(), (Message) message.getField(field), member));
+                                    ? new Container(schema, child, list, member.elements(), 0)
+                                    : new Node(schema, child, (Message) message.getField(field), member));
         }
 
         @Override
@@ -218,7 +211,7 @@ public final class SourceMap {
 
     private static final class Container implements Part {
         private final Schema schema;
-        private final NodeType type;
+        private final PathDeclaration declared;
         private final boolean isList;
         private final List<?> messages;
         private final List<ValuePositions> written;
@@ -226,17 +219,15 @@ public final class SourceMap {
         private final Map<Integer, Part> children = new HashMap<>();
 
         /** Indexes children by key. Without keys, the first one has the position {@code first}. */
-        Container(Schema schema, PathDeclaration place, List<?> messages, List<ValuePositions> written, long first) {
+        Container(Schema schema, PathDeclaration declared, List<?> messages, List<ValuePositions> written, long first) {
             this.schema = schema;
-            this.type = place.type();
+            this.declared = declared;
             this.messages = messages;
             this.written = written;
-            ChildField field = Objects.requireNonNull(place.field());
-            this.isList = field.key().isPosition();
+            this.isList = declared.keyFields().isEmpty();
             for (int i = 0; i < written.size(); i++) {
                 Message child = (Message) messages.get(i);
-                positions.put(
-                        field.key().format(PathDeclaration.keyOf(field, child, (int) first + i, field.name())), i);
+                positions.put(declared.keyOf(child, (int) first + i, declared.name()), i);
             }
         }
 
@@ -246,7 +237,7 @@ public final class SourceMap {
             return position == null
                     ? null
                     : children.computeIfAbsent(
-                            position, i -> new Node(schema, type, (Message) messages.get(i), written.get(i)));
+                            position, i -> new Node(schema, declared, (Message) messages.get(i), written.get(i)));
         }
     }
 

@@ -2,7 +2,6 @@ package io.revtree.internal.proto.value;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
-import io.revtree.FieldValue;
 import io.revtree.LeafChange;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -22,7 +21,7 @@ public final class ChangeLines {
 
     private final JsonCodec json;
     private final FieldValues values;
-    private final @Nullable Function<ConfigChange, List<LeafChange>> leaves;
+    private final @Nullable Function<ConfigChange, List<ChangedLeaf>> leaves;
     private final Highlighter highlighter;
     private final Consumer<String> out;
 
@@ -58,7 +57,7 @@ public final class ChangeLines {
      */
     public ChangeLines(
             JsonCodec json,
-            @Nullable Function<ConfigChange, List<LeafChange>> leaves,
+            @Nullable Function<ConfigChange, List<ChangedLeaf>> leaves,
             Highlighter highlighter,
             Consumer<String> out) {
         this.leaves = leaves;
@@ -70,7 +69,7 @@ public final class ChangeLines {
 
     /** Prints the lines of a change: one for an added or removed node, otherwise one for each changed value. */
     public void print(ConfigChange change) {
-        List<LeafChange> found = leaves == null ? List.of() : leaves.apply(change);
+        List<ChangedLeaf> found = leaves == null ? List.of() : leaves.apply(change);
         boolean hasSecrets = hasSecrets(change.after()) || hasSecrets(change.before());
         if (!found.isEmpty()) {
             found.forEach(leaf -> printLeaf(leaf, hasSecrets));
@@ -93,14 +92,14 @@ public final class ChangeLines {
         return node != null && json.hasSecrets(node.getDescriptorForType());
     }
 
-    private void printLeaf(LeafChange leaf, boolean hasSecrets) {
+    private void printLeaf(ChangedLeaf leaf, boolean hasSecrets) {
         String field = leaf.field().toString();
         out.accept(highlighter.place("~ " + leaf.path() + (field.isEmpty() ? "" : " " + field)) + ": "
                 + description(leaf, hasSecrets));
     }
 
-    private String description(LeafChange leaf, boolean hasSecrets) {
-        FieldValue subject = leaf.subject();
+    private String description(ChangedLeaf leaf, boolean hasSecrets) {
+        NestedValue subject = leaf.subject();
         if (leaf.kind() == LeafChange.Kind.REENCODED) {
             return "same value, other encoding";
         }
@@ -111,7 +110,7 @@ public final class ChangeLines {
         String before = Objects.toString(leaf.before(), UNSET);
         String after = Objects.toString(leaf.after(), UNSET);
         // The value that the marking of a field replaces is plain, and as secret as the sealed one.
-        if (subject instanceof NestedValue value && value.isSecretText()) {
+        if (subject.isSecretText()) {
             return ofSecret(before, after);
         }
         if (leaf.kind() != LeafChange.Kind.CHANGED && subject.position() >= 0) {

@@ -7,7 +7,6 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
-import io.revtree.LeafChange;
 import io.revtree.LeafChange.Kind;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
@@ -27,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeafDiff {
 
-    private final List<LeafChange> leaves = new ArrayList<>();
+    private final List<ChangedLeaf> leaves = new ArrayList<>();
 
     private LeafDiff() {}
 
     /** Returns the differences of a changed node or list of children, in the order of the JSON; none for an added or removed node. */
-    public static List<LeafChange> of(ValueTypes types, ConfigChange change) {
+    public static List<ChangedLeaf> of(ValueTypes types, ConfigChange change) {
         if (change.before() == null || change.after() == null) {
             return List.of();
         }
@@ -76,7 +75,7 @@ public final class LeafDiff {
     }
 
     private void add(String node, Kind kind, @Nullable NestedValue before, @Nullable NestedValue after) {
-        leaves.add(new LeafChange(node, kind, before, after));
+        leaves.add(new ChangedLeaf(node, kind, before, after));
     }
 
     /** Compares two nodes. Their messages can hold children, which count only in a container without keys. */

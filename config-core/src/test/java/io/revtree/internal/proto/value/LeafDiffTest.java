@@ -15,6 +15,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.FieldPath;
 import io.revtree.LeafChange;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.sample.Gateways.Gateway;
 import io.revtree.sample.Gateways.Listener;
@@ -204,7 +205,11 @@ class LeafDiffTest {
     /** Returns the printed lines, without the way to the routes. */
     private static List<String> lines(Schema schema, Listener before, Listener after) {
         List<String> lines = new ArrayList<>();
-        new ChangeLines(new JsonCodec(schema.root()), schema::leaves, ChangeLines.Highlighter.NONE, lines::add)
+        new ChangeLines(
+                        new JsonCodec(schema.root()),
+                        each -> Bridge.leaves(schema, each),
+                        ChangeLines.Highlighter.NONE,
+                        lines::add)
                 .print(change(before, after));
         return lines.stream()
                 .map(line -> line.replace("~ /listeners/web ", "").replace(ROUTES, "routes"))
