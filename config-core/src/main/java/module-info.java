@@ -14,41 +14,45 @@ module io.revtree {
     exports io.revtree.options;
     exports io.revtree.spi;
     exports io.revtree.status;
-    exports io.revtree.internal.proto.value to
-            io.revtree.server,
-            io.revtree.service;
-    exports io.revtree.internal.util.align to
-            io.revtree.service;
-    exports io.revtree.deadline to
-            com.google.protobuf;
-    exports io.revtree.apply to
-            com.google.protobuf;
-    exports io.revtree.proposal to
-            com.google.protobuf,
-            io.revtree.service;
-    exports io.revtree.internal.workflow.proposal to
-            io.revtree.service;
-    exports io.revtree.index to
-            com.google.protobuf;
-    exports io.revtree.internal.workflow.lease to
-            io.revtree.reconciler;
-    exports io.revtree.ledger to
-            com.google.protobuf;
-    exports io.revtree.internal.workflow.ledger to
-            io.revtree.reconciler;
+
+    // The bridge, and the records that it hands out.
     exports io.revtree.internal.bridge to
             io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service;
-    exports io.revtree.internal.util.thread to
+    exports io.revtree.internal.workflow.lease to
             io.revtree.reconciler;
-    exports io.revtree.internal.util.memory to
-            io.revtree.server,
+    exports io.revtree.internal.workflow.ledger to
+            io.revtree.reconciler;
+    exports io.revtree.internal.workflow.proposal to
             io.revtree.service;
+
+    // Codecs and utilities, which lead to no tree.
     exports io.revtree.internal.proto.json to
             io.revtree.server,
             io.revtree.service,
             io.revtree.spring;
+    exports io.revtree.internal.proto.value to
+            io.revtree.server,
+            io.revtree.service;
+    exports io.revtree.internal.util.memory to
+            io.revtree.server,
+            io.revtree.service;
+    exports io.revtree.internal.util.thread to
+            io.revtree.reconciler;
+
+    // Generated classes of stored records, which protobuf reads by reflection.
+    exports io.revtree.apply to
+            com.google.protobuf;
+    exports io.revtree.deadline to
+            com.google.protobuf;
+    exports io.revtree.index to
+            com.google.protobuf;
+    exports io.revtree.ledger to
+            com.google.protobuf;
+    exports io.revtree.proposal to
+            com.google.protobuf,
+            io.revtree.service;
 
     uses io.revtree.spi.RuleCompiler;
     uses io.revtree.spi.SecretCipher;
