@@ -479,9 +479,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
         }
         ReadHooks all = Revealer.withKey(
                 secrets, tree.context().rootType(), repository.settings().keyring(), spoiled);
-        ReadHooks hooks = plain == Region.ALL
-                ? all
-                : new LimitedReadHooks(all, plain.set().root(tree));
+        ReadHooks hooks = plain == Region.ALL ? all : new LimitedReadHooks(all, tree.rootIn(plain.set()));
         return new ConfigSnapshot(repository, index, commit, tree, hooks, visible);
     }
 

@@ -112,7 +112,7 @@ public final class Region {
     }
 
     private SetState root(ConfigSnapshot state) {
-        return set().root(state.whole());
+        return state.whole().rootIn(set());
     }
 
     NodeSet set() {

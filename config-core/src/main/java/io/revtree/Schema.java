@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import io.revtree.internal.proto.schema.CombinedSchemas;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.OwnerOptions;
+import io.revtree.internal.proto.schema.SchemaEvolution;
 import io.revtree.internal.proto.schema.SecretComparison;
 import io.revtree.internal.proto.schema.SensitiveFields;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -332,7 +333,7 @@ public final class Schema {
      * @return the lines; empty if nothing changes
      */
     public List<String> changesTo(Schema newer) {
-        return tree.changesTo(CombinedSchemas.upgraded(tree, newer.tree)).stream()
+        return SchemaEvolution.changes(tree, CombinedSchemas.upgraded(tree, newer.tree)).stream()
                 .map(SchemaChange::toString)
                 .toList();
     }
@@ -358,7 +359,7 @@ public final class Schema {
      *     or lacks something, with a list of all
      */
     public void checkReplaces(Schema older) {
-        tree.checkReplaces(older.tree);
+        SchemaEvolution.checkReplaces(tree, older.tree);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.schema.CombinedSchemas;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.OwnerOptions;
+import io.revtree.internal.proto.schema.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.List;
 import java.util.Map;
@@ -89,11 +90,11 @@ class ReshapedTypesTest {
     void onlyAnUpgradeMakesAFieldWithARuleOptional() {
         TreeSchema optional = program(message("Root", "limits:Limits"), message("Limits", "cpu?"));
 
-        assertThat(optional.replaces(STORED)).isFalse();
+        assertThat(SchemaEvolution.replaces(optional, STORED)).isFalse();
         assertThatThrownBy(() -> CombinedSchemas.withOptionsOf(optional, STORED))
                 .hasMessageContainingAll("t.Limits.cpu", "optional");
         assertThat(CombinedSchemas.upgraded(STORED, optional).uniqueFields()).containsExactly("t.Limits.cpu");
-        assertThat(CombinedSchemas.upgraded(STORED, optional).hasSameRulesAs(STORED))
+        assertThat(SchemaEvolution.haveSameRules(CombinedSchemas.upgraded(STORED, optional), STORED))
                 .isFalse();
     }
 
@@ -103,13 +104,13 @@ class ReshapedTypesTest {
         TreeSchema reaching = program(message("Root", "limits:Limits", "more:Limits"), LIMITS);
         TreeSchema wrapping = program(message("Root", "limits:Limits"), LIMITS, message("Box", "limits:Limits"));
 
-        assertThat(CombinedSchemas.withOptionsOf(plain, STORED).hasSameRulesAs(STORED))
+        assertThat(SchemaEvolution.haveSameRules(CombinedSchemas.withOptionsOf(plain, STORED), STORED))
                 .isTrue();
         for (TreeSchema other : List.of(
                 plain,
                 CombinedSchemas.withOptionsOf(reaching, STORED),
                 CombinedSchemas.withOptionsOf(wrapping, STORED))) {
-            assertThat(other.hasSameRulesAs(STORED)).isFalse();
+            assertThat(SchemaEvolution.haveSameRules(other, STORED)).isFalse();
         }
     }
 

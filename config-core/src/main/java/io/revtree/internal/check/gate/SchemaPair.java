@@ -1,6 +1,7 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.SchemaChange;
+import io.revtree.internal.proto.schema.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.walk.Moves;
@@ -26,7 +27,7 @@ public record SchemaPair(Function<BlobId, TreeSchema> schemas, BlobId before, Bl
         if (before.equals(after)) {
             return List.of();
         }
-        List<SchemaChange> changes = schemas.apply(before).changesTo(schemas.apply(after));
+        List<SchemaChange> changes = SchemaEvolution.changes(schemas.apply(before), schemas.apply(after));
         return changes.isEmpty()
                 ? List.of(new SchemaChange("~ schema: changed in declarations that no stored value depends on", false))
                 : changes.stream()

@@ -2,6 +2,7 @@ package io.revtree.internal.check.rules;
 
 import io.revtree.InvalidSchemaException;
 import io.revtree.Violation;
+import io.revtree.internal.proto.schema.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Tree;
@@ -62,7 +63,7 @@ public final class TreeRules {
 
     /** Returns whether the rules are those of an earlier schema, so that unchanged nodes need no check. */
     public boolean areSameAs(TreeRules earlier) {
-        return earlier == this || schema.hasSameRulesAs(earlier.schema);
+        return earlier == this || SchemaEvolution.haveSameRules(schema, earlier.schema);
     }
 
     /**

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.SealedText;
+import io.revtree.internal.proto.schema.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.Tree;
@@ -64,7 +65,8 @@ public final class SecretBook {
     public boolean sealsAlike(BlobId earlier, BlobId later) {
         TreeSchema was = schemas.apply(earlier);
         TreeSchema now = schemas.apply(later);
-        return now.secretFields().containsAll(was.secretFields()) && (!now.hasRules() || now.hasSameRulesAs(was));
+        return now.secretFields().containsAll(was.secretFields())
+                && (!now.hasRules() || SchemaEvolution.haveSameRules(now, was));
     }
 
     /**

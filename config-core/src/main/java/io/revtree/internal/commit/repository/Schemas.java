@@ -11,6 +11,7 @@ import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.proto.schema.CombinedSchemas;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.SchemaBody;
+import io.revtree.internal.proto.schema.SchemaEvolution;
 import io.revtree.internal.proto.schema.SecretComparison;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectBatch;
@@ -95,7 +96,7 @@ public final class Schemas {
     public BlobId next(BlobId head) {
         BlobId linked = readable(head);
         if (!linked.equals(head) && !withSameNumbers.contains(head)) {
-            read(linked).checkKeepsNumbersOf(read(head));
+            SchemaEvolution.checkKeepsNumbers(read(linked), read(head));
             withSameNumbers.add(head);
         }
         return linked;
@@ -153,7 +154,7 @@ public final class Schemas {
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
         SecretComparison.checkExtensions(program, theirs);
-        if (!program.replaces(theirs)) {
+        if (!SchemaEvolution.replaces(program, theirs)) {
             TreeSchema known = withAnyTypesOf(theirs, program);
             TreeSchema kept = withSecretHoldersOf(known, program, theirs.hasSecrets());
             List<String> unsealable = SecretComparison.unsealable(program, kept);
@@ -205,7 +206,7 @@ public final class Schemas {
             return head;
         }
         TreeSchema theirs = read(head);
-        program.checkReplaces(theirs);
+        SchemaEvolution.checkReplaces(program, theirs);
         return idOf(CombinedSchemas.upgraded(theirs, program), program, stored.id());
     }
 
@@ -232,10 +233,10 @@ public final class Schemas {
     public BlobId merged(List<BlobId> bases, BlobId ours, BlobId theirs) {
         BlobId merged = combine(bases, ours, theirs);
         if (!merged.equals(ours)) {
-            read(merged).checkKeepsNumbersOf(read(ours), read(bases.get(0)), read(theirs));
+            SchemaEvolution.checkKeepsNumbers(read(merged), read(ours), read(bases.get(0)), read(theirs));
         }
         if (!merged.equals(theirs)) {
-            read(merged).checkKeepsNumbersOf(read(theirs), read(bases.get(0)), read(ours));
+            SchemaEvolution.checkKeepsNumbers(read(merged), read(theirs), read(bases.get(0)), read(ours));
         }
         return merged;
     }
@@ -260,10 +261,11 @@ public final class Schemas {
             BlobId base = bases.get(0);
             UnaryOperator<TreeSchema> withOptions = types ->
                     withMergedOptions(types, bases.stream().map(this::read).toList(), read(ours), read(theirs));
-            String mineMisses = canBeMine ? mine.misses(read(theirs), read(base)) : null;
-            String theirsMisses = canBeTheirs ? their.misses(read(ours), read(base)) : null;
+            String mineMisses = canBeMine ? SchemaEvolution.misses(mine, read(theirs), read(base)) : null;
+            String theirsMisses = canBeTheirs ? SchemaEvolution.misses(their, read(ours), read(base)) : null;
             boolean hasNewerRules = their.hasRules() && ours.equals(base);
-            if ("".equals(theirsMisses) && (their.replaces(mine) || hasNewerRules || !"".equals(mineMisses))) {
+            if ("".equals(theirsMisses)
+                    && (SchemaEvolution.replaces(their, mine) || hasNewerRules || !"".equals(mineMisses))) {
                 return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
             }
             if ("".equals(mineMisses)) {

@@ -53,7 +53,7 @@ public final class PathLog {
      * @param since the time of the oldest commit that is wanted, in microseconds since 1970
      */
     public Stream<CommitObject> of(CommitObject newest, Tree tree, long since) {
-        SetState state = visible.root(tree).at(path);
+        SetState state = tree.rootIn(visible).at(path);
         int[] hashes = (state.isAll() ? List.of(path) : state.places(path, PLACES_MAX))
                 .stream()
                         .flatMapToInt(place -> IntStream.of(ChangedPathHashes.affecting(tree, place, true)))

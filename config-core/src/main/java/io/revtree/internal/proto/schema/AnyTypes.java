@@ -115,7 +115,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
         FileDescriptorSet.Builder with = schema.toBuilder();
         for (FileDescriptorProto.Builder file : with.getFileBuilderList()) {
             if (file.getName().equals(rootFile)) {
-                ByteString value = ByteString.copyFrom(TreeSchema.canonical(files));
+                ByteString value = ByteString.copyFrom(SchemaFiles.canonical(files));
                 FileOptions options = unregistered(file.getOptions());
                 file.setOptions(options.toBuilder()
                         .setUnknownFields(UnknownFieldSet.newBuilder(options.getUnknownFields())

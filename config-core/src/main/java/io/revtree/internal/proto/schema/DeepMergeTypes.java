@@ -30,7 +30,7 @@ final class DeepMergeTypes implements DeepTypes {
 
     @Override
     public synchronized @Nullable MessageShape packed(String fullName) {
-        Descriptor type = schema.messageTypes().get(fullName);
+        Descriptor type = schema.types.byName().get(fullName);
         if (type == null && fullName.startsWith(PROTOBUFS_OWN)) {
             // JSON puts a Struct into an Any even if no file imports it.
             type = StructProto.getDescriptor().findMessageTypeByName(fullName.substring(PROTOBUFS_OWN.length()));

@@ -21,7 +21,7 @@ final class MovedNames extends SchemaWalk {
     static List<String> between(TreeSchema older, TreeSchema newer) {
         MovedNames names = new MovedNames();
         names.walk(older.root().descriptor(), newer.root().descriptor());
-        names.walkByName(older.messageTypes(), newer.messageTypes());
+        names.walkByName(older.types.byName(), newer.types.byName());
         return names.moved;
     }
 

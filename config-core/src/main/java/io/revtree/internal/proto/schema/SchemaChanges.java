@@ -60,8 +60,8 @@ final class SchemaChanges extends SchemaWalk {
         SchemaChanges changes = new SchemaChanges(older, newer);
         changes.lines.addAll(ownerOptions);
         changes.walk(newer.root().descriptor(), older.root().descriptor());
-        Map<String, Descriptor> types = newer.messageTypes();
-        older.messageTypes().forEach((name, type) -> {
+        Map<String, Descriptor> types = newer.types.byName();
+        older.types.byName().forEach((name, type) -> {
             Descriptor now = types.get(name);
             if (now != null && !changes.matchedBefore.contains(name) && !changes.matchedAfter.contains(name)) {
                 changes.walk(now, type);
@@ -118,7 +118,8 @@ final class SchemaChanges extends SchemaWalk {
     }
 
     private static byte[] canonical(FileDescriptorProto file) {
-        return TreeSchema.canonical(FileDescriptorSet.newBuilder().addFile(file).build());
+        return SchemaFiles.canonical(
+                FileDescriptorSet.newBuilder().addFile(file).build());
     }
 
     private void unmatched(Map<String, DescriptorProto> all, Set<String> matched, String sign) {

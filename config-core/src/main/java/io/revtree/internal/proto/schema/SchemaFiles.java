@@ -7,6 +7,10 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.InvalidSchemaException;
+import io.revtree.internal.proto.wire.Canonical;
+import io.revtree.internal.proto.wire.FieldRole;
+import io.revtree.internal.proto.wire.MessageShape;
+import io.revtree.internal.proto.wire.Shapes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SchemaFiles {
 
+    private static final MessageShape FILES =
+            new Shapes(field -> FieldRole.OWN, type -> false).node(FileDescriptorSet.getDescriptor());
+
     private SchemaFiles() {}
+
+    /** Returns the canonical encoding of files. */
+    static byte[] canonical(FileDescriptorSet files) {
+        return Canonical.encode(FILES, files.toByteArray());
+    }
 
     /** Returns the file of a type with everything that it imports. Each file comes after its imports. */
     static FileDescriptorSet of(Descriptor root) {

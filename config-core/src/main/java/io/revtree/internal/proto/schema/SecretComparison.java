@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Comparisons of the secrets of two versions of a schema. They cost nothing unless one of the two has secrets. */
@@ -58,7 +57,7 @@ public final class SecretComparison {
         }
         SchemaTypes types = schema.types;
         List<FieldDescriptor> marks = marks(schema, version);
-        Set<String> holders = holders(types, marks);
+        Set<String> holders = SecretMarks.holders(types, marks);
         boolean needsNames = keepsNames && (types.canHoldAny() || version.types.canHoldAny());
         Predicate<FieldDescriptor> isSealed = sealedBy(marks);
         boolean coversAll = coversAll(marks);
@@ -102,16 +101,11 @@ public final class SecretComparison {
                 .toList();
     }
 
-    private static Set<String> holders(SchemaTypes types, List<FieldDescriptor> marks) {
-        return types.reaching(marks.stream()
-                .map(field -> field.getContainingType().getFullName())
-                .collect(Collectors.toSet()));
-    }
-
     /** Returns a line for each extension of a schema that can hold secrets, by the marks of either version. */
-    static List<String> holdingExtensions(TreeSchema schema, TreeSchema version) {
+    private static List<String> holdingExtensions(TreeSchema schema, TreeSchema version) {
         return schema.hasSecrets() || version.hasSecrets()
-                ? SecretMarks.holdingExtensions(schema.files(), holders(schema.types, marks(schema, version)))
+                ? SecretMarks.holdingExtensions(
+                        schema.files(), SecretMarks.holders(schema.types, marks(schema, version)))
                 : List.of();
     }
 

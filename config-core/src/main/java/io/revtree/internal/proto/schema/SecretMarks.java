@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,13 @@ final class SecretMarks {
                                         fullName(extension.getExtendee()),
                                         fullName(extension.getTypeName())))
                 .toList();
+    }
+
+    /** Returns the full names of the messages that can hold a marked field. */
+    static Set<String> holders(SchemaTypes types, List<FieldDescriptor> marks) {
+        return types.reaching(marks.stream()
+                .map(field -> field.getContainingType().getFullName())
+                .collect(Collectors.toSet()));
     }
 
     private static Stream<FieldDescriptorProto> extensions(FileDescriptorSet files) {

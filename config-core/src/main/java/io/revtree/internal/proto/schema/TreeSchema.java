@@ -8,13 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
-import io.revtree.SchemaChange;
-import io.revtree.SchemaMismatchException;
-import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.proto.wire.DeepTypes;
-import io.revtree.internal.proto.wire.FieldRole;
-import io.revtree.internal.proto.wire.MessageShape;
-import io.revtree.internal.proto.wire.Shapes;
 import io.revtree.spi.RuleCompiler;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,13 +24,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The compiled schema of a tree, with the form in which it is stored. Thread-safe. */
 public final class TreeSchema {
-
-    private static final MessageShape FILES =
-            new Shapes(field -> FieldRole.OWN, type -> false).node(FileDescriptorSet.getDescriptor());
 
     private final NodeType root;
     final FileDescriptorSet imported;
@@ -77,8 +69,8 @@ public final class TreeSchema {
                 new TreeSet<>(options.of(OwnerOption.SECRET).keySet()));
         this.sealingKey = options.of(OwnerOption.SEALING_KEY).get(root.fullName());
         addMergeKeys(options, types);
-        byte[] files =
-                canonical(anyTypes.addTo(imported, root.descriptor().getFile().getName()));
+        byte[] files = SchemaFiles.canonical(
+                anyTypes.addTo(imported, root.descriptor().getFile().getName()));
         this.storedBody = new SchemaBody(root.fullName(), files, options.required()).encode();
     }
 
@@ -118,10 +110,6 @@ public final class TreeSchema {
         return new TreeSchema(root, OwnerAnnotations.write(imported, wanted), further, types, wanted, false);
     }
 
-    static byte[] canonical(FileDescriptorSet files) {
-        return Canonical.encode(FILES, files.toByteArray());
-    }
-
     /** Compiles the schema for a root of this type. Reads return DynamicMessages. */
     public static TreeSchema compile(Descriptor root, Declarations declarations) {
         return compile(DynamicMessage.getDefaultInstance(root), declarations);
@@ -145,7 +133,13 @@ public final class TreeSchema {
         TreeSchema schema = compile(prototype, declarations, further, declarations::over);
         SchemaProblems.refuse(SecretMarks.problems(schema.types, schema.options));
         SchemaProblems.refuse(SecretMarks.markedExtensions(schema.files()));
-        SchemaProblems.refuse(SecretComparison.holdingExtensions(schema, schema));
+        if (schema.hasSecrets()) {
+            List<FieldDescriptor> marks = schema.secretFields.stream()
+                    .flatMap(name -> Stream.ofNullable(schema.types.field(name)))
+                    .toList();
+            SchemaProblems.refuse(
+                    SecretMarks.holdingExtensions(schema.files(), SecretMarks.holders(schema.types, marks)));
+        }
         return declarations.replacesKey()
                 ? new TreeSchema(schema.root, schema.imported, schema.anyTypes, schema.types, schema.options, true)
                 : schema;
@@ -286,15 +280,6 @@ public final class TreeSchema {
         return sealingKey;
     }
 
-    /** Returns whether every tree has the same violations by this schema as by an earlier one; false in doubt. */
-    public boolean hasSameRulesAs(TreeSchema earlier) {
-        if (!hasRules || !earlier.hasRules) {
-            return hasRules == earlier.hasRules;
-        }
-        return Arrays.equals(storedBody, earlier.storedBody)
-                || new RuleComparison(earlier.types, earlier.options, types).isSame(options);
-    }
-
     /** Returns the schema as a compiler of rules on values takes it. */
     public RuleCompiler.Source ruleSource() {
         Set<String> childFields = new TreeSet<>();
@@ -340,20 +325,6 @@ public final class TreeSchema {
         return new SchemaDifferences("the tree", "the program").of(stored.root, program.root);
     }
 
-    /**
-     * Returns whether this schema takes the place of another one in a tree that programs with both schemas write. It
-     * does if it has everything that the other one has, and more: fields or enum values, or else annotations and
-     * {@code optional} that alter no rule. Of schemas that differ only in names or packing, the first one stays.
-     */
-    public boolean replaces(TreeSchema other) {
-        if (!extendsOrEquals(other)) {
-            return false;
-        }
-        return !other.extendsOrEquals(this)
-                || (AnnotationComparison.saysMore(this, other)
-                        && CombinedSchemas.rulesAltered(other, this).isEmpty());
-    }
-
     /** Returns whether this schema has every field and every enum value of the other one. */
     public boolean extendsOrEquals(TreeSchema other) {
         return missing(other).isEmpty();
@@ -368,108 +339,21 @@ public final class TreeSchema {
         return SchemaProblems.firstOf(missing(other));
     }
 
-    /**
-     * Checks that this schema can replace another one in a tree. Names may differ.
-     *
-     * @throws SchemaMismatchException if it contradicts the other one, moves a name to another number or lacks
-     *     something, or if the secrets of one do not fit the other, with a list of all
-     */
-    public void checkReplaces(TreeSchema older) {
-        List<String> differences = differences(older, this);
-        if (!differences.isEmpty()) {
-            throw new SchemaMismatchException(
-                    "the new schema contradicts that of the tree: " + String.join("; ", differences));
-        }
-        checkKeepsNumbersOf(older);
-        if (!extendsOrEquals(older)) {
-            throw new SchemaMismatchException(
-                    "the new schema lacks fields or enum values of the stored schema: " + lacks(older)
-                            + "; put them back with the same numbers, since they can be renamed but not deleted");
-        }
-        if (hasSecrets() || older.hasSecrets()) {
-            SecretComparison.checkUpgrade(older, CombinedSchemas.upgraded(older, this));
-        }
-    }
-
-    /**
-     * Checks that each name of an older schema's fields and enum values has the same number here, or is gone.
-     *
-     * @throws SchemaMismatchException if a name has moved, with a list of all
-     */
-    public void checkKeepsNumbersOf(TreeSchema older) {
-        refuseMoved(MovedNames.between(older, this));
-    }
-
-    /**
-     * Checks the same for one side of a merge, except for the names that the other side has reused since the merge base. Each version
-     * of that side was checked when it was stored.
-     */
-    public void checkKeepsNumbersOf(TreeSchema side, TreeSchema base, TreeSchema other) {
-        List<String> moved = MovedNames.between(side, this);
-        moved.removeAll(MovedNames.between(base, other));
-        refuseMoved(moved);
-    }
-
-    private static void refuseMoved(List<String> moved) {
-        if (!moved.isEmpty()) {
-            throw new SchemaMismatchException(
-                    "stored values would get another meaning: " + SchemaProblems.firstOf(moved)
-                            + "; keep the numbers and give new names new numbers, or free a name first by a version that renames it");
-        }
-    }
-
     /** Returns declarations with the children of this schema, for a newer version whose files do not declare them. */
     public Declarations childrenFor(Descriptor newerRoot) {
         return Declarations.missingChildren(imported, SchemaFiles.of(newerRoot));
     }
 
-    /** Returns what another schema adds, renames and removes. An option that it does not state is off. */
-    public List<SchemaChange> changesTo(TreeSchema other) {
-        List<SchemaChange> changes = new ArrayList<>();
-        if (hasRules || other.hasRules) {
-            changes.addAll(options.changesTo(other.options, types, other.types));
-            options.rules()
-                    .lostIn(types, other.types)
-                    .forEach(rule -> changes.add(new SchemaChange("- " + rule, hasRules)));
-        } else {
-            changes.addAll(
-                    options.withoutValueRules().changesTo(other.options.withoutValueRules(), types, other.types));
-            changes.addAll(idleRuleChangesTo(other));
-        }
-        options.only(OwnerOption.SECRET)
-                .lostIn(types, other.types)
-                .forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
-        return SchemaChanges.between(this, other, changes);
-    }
-
-    /** Returns the changes of rules that are off, at the declarations that both versions have. */
-    private List<SchemaChange> idleRuleChangesTo(TreeSchema newer) {
-        OwnerOptions rules = newer.options.valueRules();
-        return options.valueRules().changesTo(rules.without(rules.newTo(newer.types, types)), types, newer.types);
-    }
-
-    /** Returns the first changes from a base to another schema that this one has not made too; empty for none. */
-    public String misses(TreeSchema other, TreeSchema base) {
-        boolean mergesRules = hasRules || other.hasRules || base.hasRules;
-        return SchemaProblems.firstOf(SchemaChanges.missed(
-                base, other, this, side -> mergesRules ? List.of() : base.idleRuleChangesTo(side)));
-    }
-
-    /** Returns all message types by their full names. */
-    Map<String, Descriptor> messageTypes() {
-        return types.byName();
-    }
-
     /** Returns whether a type is one of this very schema, and not only named like one. */
     public boolean declares(Descriptor type) {
-        return messageTypes().get(type.getFullName()) == type;
+        return types.byName().get(type.getFullName()) == type;
     }
 
     /** Returns whether the body of a stored schema is encoded canonically. Earlier releases also kept more files. */
     public static boolean isCanonical(byte[] body) {
         SchemaBody parts = SchemaBody.parse(body);
         try {
-            byte[] files = canonical(FileDescriptorSet.parseFrom(parts.files()));
+            byte[] files = SchemaFiles.canonical(FileDescriptorSet.parseFrom(parts.files()));
             return Arrays.equals(body, new SchemaBody(parts.root(), files, parts.required()).encode());
         } catch (InvalidProtocolBufferException e) {
             return false;

@@ -17,9 +17,9 @@ public final class TypeNames {
 
     /** Returns whether a program has every message, field and enum value of a stored schema, under the same name. */
     public static boolean areAllIn(TreeSchema program, TreeSchema stored) {
-        return stored.messageTypes().values().stream()
+        return stored.types.byName().values().stream()
                 .filter(type -> !DECLARING.matcher(type.getFile().getName()).matches())
-                .allMatch(type -> isIn(program.messageTypes().get(type.getFullName()), type));
+                .allMatch(type -> isIn(program.types.byName().get(type.getFullName()), type));
     }
 
     private static boolean isIn(@Nullable Descriptor program, Descriptor stored) {

@@ -36,7 +36,9 @@ public final class ChangeSearch {
         Scope root = notIn == NodeSet.ALL
                 ? null
                 : Scope.of(
-                        in == NodeSet.ALL ? null : in.root(to), notIn == NodeSet.NONE ? null : notIn.root(to), skipped);
+                        in == NodeSet.ALL ? null : to.rootIn(in),
+                        notIn == NodeSet.NONE ? null : to.rootIn(notIn),
+                        skipped);
         return root == null ? null : first(from, to, root);
     }
 

@@ -47,11 +47,6 @@ public final class NodeSet {
         return new NodeSet(start);
     }
 
-    /** Returns the state of a tree's root. */
-    public SetState root(Tree tree) {
-        return root(tree.context().rootType());
-    }
-
     /** Returns the state of a root of some type. */
     public SetState root(NodeType type) {
         if (this == ALL || this == NONE) { // a constant must not keep the schemas of all trees in memory

@@ -28,7 +28,7 @@ public final class PartialEdit {
             return edit;
         }
         return tree -> {
-            SetState state = visible.root(tree).at(path);
+            SetState state = tree.rootIn(visible).at(path);
             if (state.isAll()) {
                 return edit.apply(tree);
             }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PatternCheck {
 
+    /** The end of the error for an unknown field that may be the rest of the key before it. */
+    static final String SLASH_HINT = "; if a key contains /, write it as %2F";
+
     private static final int NAMES_SHOWN_MAX = 20;
 
     /**
@@ -115,7 +118,7 @@ final class PatternCheck {
                 + (names.isEmpty()
                         ? "the nodes there have no children"
                         : "there are " + names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", ")))
-                + (followsKey ? ResolvedPath.SLASH_HINT : ""));
+                + (followsKey ? SLASH_HINT : ""));
     }
 
     private NodeNotFoundException fault(String problem) {

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResolvedPath {
 
-    /** The end of the error for an unknown field that may be the rest of the key before it. */
-    static final String SLASH_HINT = "; if a key contains /, write it as %2F";
-
     private final ConfigPath path;
     private final NodeType from;
     private final ChildField[] fields;
@@ -94,7 +91,7 @@ final class ResolvedPath {
                 : "its children are "
                         + type.children().stream().map(ChildField::name).collect(Collectors.joining(", "));
         boolean isUnknown = type.descriptor().findFieldByName(name) == null;
-        String hint = isUnknown && followsText ? SLASH_HINT : "";
+        String hint = isUnknown && followsText ? PatternCheck.SLASH_HINT : "";
         String plain = isUnknown
                 ? "has no child field '" + name + "'"
                 : "keeps '" + name + "' as a plain field, to be read with its node";

@@ -139,6 +139,11 @@ public final class Tree {
         return context;
     }
 
+    /** Returns the state of the root in a set of nodes. */
+    public SetState rootIn(NodeSet set) {
+        return set.root(context.rootType());
+    }
+
     public Node root() {
         return root;
     }

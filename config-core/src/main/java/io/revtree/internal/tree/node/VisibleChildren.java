@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Projection} of a container of which a set has only a part. Children are projected while they are read. If the
+ * The projection of a container of which a set has only a part. Children are projected while they are read. If the
  * patterns name their keys, no other child is read. Unlike other containers in a node, this one can be empty. Immutable.
  */
 final class VisibleChildren extends Container {
@@ -43,7 +43,7 @@ final class VisibleChildren extends Container {
     }
 
     private @Nullable Node visible(Key key, @Nullable Node child) {
-        return child == null ? null : Projection.of(child, field, state.below(key));
+        return child == null ? null : VisibleNodes.of(child, field, state.below(key));
     }
 
     @Override

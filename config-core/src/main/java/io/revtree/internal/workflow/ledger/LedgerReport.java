@@ -78,7 +78,7 @@ final class LedgerReport {
      * @param fallback returns the tree by whose schema paths are read if the reconciler has no head
      */
     LedgerReport within(NodeSet nodes, Supplier<Tree> fallback) {
-        SetState root = nodes == NodeSet.ALL ? null : nodes.root(head == null ? fallback.get() : head.tree());
+        SetState root = nodes == NodeSet.ALL ? null : (head == null ? fallback.get() : head.tree()).rootIn(nodes);
         if (root == null || root.isAll()) {
             return this;
         }

@@ -96,7 +96,7 @@ public final class Ledgers implements Reconcilers {
     private VisibleTargets targets(LedgerEdit edit) {
         return visible == NodeSet.ALL
                 ? VisibleTargets.ALL
-                : new VisibleTargets(visible.root(edit.head().tree()));
+                : new VisibleTargets(edit.head().tree().rootIn(visible));
     }
 
     /** Checks the description of a reconciler, and creates its records unless they exist. */

@@ -38,7 +38,7 @@ class SchemaBodyTest {
     }
 
     private static TreeSchema stored(FileDescriptorSet files, String... required) {
-        return TreeSchema.ofStored(new SchemaBody("t.Root", TreeSchema.canonical(files), List.of(required)).encode());
+        return TreeSchema.ofStored(new SchemaBody("t.Root", SchemaFiles.canonical(files), List.of(required)).encode());
     }
 
     @Test
