@@ -76,7 +76,7 @@ public final class Annotations {
     }
 
     /** Returns whether a field has true as the value of the option with a number. */
-    static boolean isSet(FieldDescriptorProto field, int option) {
+    public static boolean isSet(FieldDescriptorProto field, int option) {
         return number(field.getOptions().toByteArray(), option) != 0;
     }
 
@@ -103,7 +103,7 @@ public final class Annotations {
         return merge == 0 ? MergePolicy.FIELDS : merge == 1 ? MergePolicy.ATOMIC : null;
     }
 
-    static void declareChild(FieldDescriptorProto.Builder field, List<String> key) {
+    public static void declareChild(FieldDescriptorProto.Builder field, List<String> key) {
         ByteWriter child = new ByteWriter();
         if (!key.isEmpty()) {
             child.uvarint((KEY << 3) | WireFormat.WIRETYPE_LENGTH_DELIMITED);
@@ -116,7 +116,7 @@ public final class Annotations {
                 UnknownFieldSet.Field.newBuilder().addLengthDelimited(value).build());
     }
 
-    static void declareRole(FieldDescriptorProto.Builder field, FieldRole role) {
+    public static void declareRole(FieldDescriptorProto.Builder field, FieldRole role) {
         long access = role == FieldRole.READ_ONLY ? 1 : role == FieldRole.REAL_TIME ? 2 : 0;
         declare(
                 field,
@@ -124,7 +124,7 @@ public final class Annotations {
                 UnknownFieldSet.Field.newBuilder().addVarint(access).build());
     }
 
-    static void declareMerge(DescriptorProto.Builder message, MergePolicy policy) {
+    public static void declareMerge(DescriptorProto.Builder message, MergePolicy policy) {
         try {
             MessageOptions options =
                     MessageOptions.parseFrom(message.getOptions().toByteString());

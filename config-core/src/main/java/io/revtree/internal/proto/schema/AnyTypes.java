@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param files the files, canonical, each after its imports
  * @param byName the messages in the files by their full names
  */
-record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
+public record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
 
     /** Number of the option in FileOptions. */
     private static final int OPTION = 7761775;
@@ -40,7 +40,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
      * @param given all files with their imports; protobuf's own are left out unless others import them
      * @throws io.revtree.InvalidSchemaException if a file cannot be linked
      */
-    static AnyTypes of(FileDescriptor root, FileDescriptorSet imported, FileDescriptorSet given) {
+    public static AnyTypes of(FileDescriptor root, FileDescriptorSet imported, FileDescriptorSet given) {
         Set<String> known = new HashSet<>();
         imported.getFileList().forEach(file -> known.add(file.getName()));
         Map<String, FileDescriptorProto> files = new TreeMap<>();
@@ -71,7 +71,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
      *
      * @param known full names of messages
      */
-    FileDescriptorSet lackedBy(Set<String> known, FileDescriptorSet all) {
+    public FileDescriptorSet lackedBy(Set<String> known, FileDescriptorSet all) {
         return SchemaFiles.withImports(
                 byName.values().stream()
                         .filter(type -> !known.contains(type.getFullName()))
@@ -81,7 +81,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
     }
 
     /** Returns all message types of a file, of what it imports, and of these files, by their full names. */
-    Map<String, Descriptor> with(FileDescriptor root) {
+    public Map<String, Descriptor> with(FileDescriptor root) {
         Map<String, FileDescriptor> imported = new HashMap<>();
         collect(root, imported);
         Map<String, Descriptor> all = new TreeMap<>(byName);
@@ -108,7 +108,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
     }
 
     /** Returns the files of a schema with these files in the option of the root's file. */
-    FileDescriptorSet addTo(FileDescriptorSet schema, String rootFile) {
+    public FileDescriptorSet addTo(FileDescriptorSet schema, String rootFile) {
         if (files.getFileCount() == 0) {
             return schema;
         }
@@ -132,7 +132,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
     }
 
     /** Returns the files in the option of a stored schema. */
-    static FileDescriptorSet storedIn(FileDescriptorSet schema) throws InvalidProtocolBufferException {
+    public static FileDescriptorSet storedIn(FileDescriptorSet schema) throws InvalidProtocolBufferException {
         FileDescriptorSet.Builder files = FileDescriptorSet.newBuilder();
         for (FileDescriptorProto file : schema.getFileList()) {
             for (ByteString set : further(file)) {
@@ -147,7 +147,7 @@ record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
     }
 
     /** Returns a stored schema without the option. */
-    static FileDescriptorSet removeFrom(FileDescriptorSet schema) {
+    public static FileDescriptorSet removeFrom(FileDescriptorSet schema) {
         FileDescriptorSet.Builder without = schema.toBuilder();
         for (FileDescriptorProto.Builder file : without.getFileBuilderList()) {
             if (!further(file.build()).isEmpty()) {

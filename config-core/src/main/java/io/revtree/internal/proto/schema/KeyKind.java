@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of values that can be a key, and their form as text. */
-enum KeyKind {
+public enum KeyKind {
     STRING(0),
     INT32(4),
     INT64(8),
@@ -22,7 +22,7 @@ enum KeyKind {
     }
 
     /** Returns the kind of a singular field, or null if its type cannot be a key. */
-    static @Nullable KeyKind of(FieldDescriptor field) {
+    public static @Nullable KeyKind of(FieldDescriptor field) {
         return switch (field.getType()) {
             case STRING -> STRING;
             case INT32, SINT32, SFIXED32 -> INT32;

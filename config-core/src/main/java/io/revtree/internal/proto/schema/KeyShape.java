@@ -36,7 +36,7 @@ public final class KeyShape {
     }
 
     /** Returns this shape with the names that another version of the key gives its enum values, as further spellings. */
-    KeyShape withNamesOf(KeyShape other) {
+    public KeyShape withNamesOf(KeyShape other) {
         if (isPosition() || !isSameAs(other)) {
             return this;
         }
@@ -46,7 +46,7 @@ public final class KeyShape {
     }
 
     /** Returns the shape for these key fields, whose types must be valid for keys. */
-    static KeyShape of(List<FieldDescriptor> fields) {
+    public static KeyShape of(List<FieldDescriptor> fields) {
         return new KeyShape(
                 fields.stream().map(field -> new KeyPart(field, Map.of())).toList());
     }
@@ -72,7 +72,7 @@ public final class KeyShape {
     }
 
     /** Returns whether both shapes give the same keys to the same children. */
-    boolean isSameAs(KeyShape other) {
+    public boolean isSameAs(KeyShape other) {
         return Arrays.equals(
                 parts, other.parts, (left, right) -> left.number == right.number && left.kind == right.kind ? 0 : 1);
     }

@@ -13,24 +13,24 @@ import java.util.function.Consumer;
  * Describes changed options of a declaration, for people. A stored schema has custom options without their
  * declarations, so they are shown by number.
  */
-final class OptionChanges {
+public final class OptionChanges {
 
-    /** Revtree's annotations, which {@link SchemaChanges} describes in words, and the option of {@link AnyTypes}. */
+    /** Revtree's annotations, which {@code SchemaChanges} describes in words, and the option of {@link AnyTypes}. */
     private static final List<Integer> OWN_OPTIONS = List.of(7761772, 7761773, 7761774, 7761775);
 
     private final Consumer<String> lines;
 
-    OptionChanges(Consumer<String> lines) {
+    public OptionChanges(Consumer<String> lines) {
         this.lines = lines;
     }
 
     /** Adds a line if the options of a declaration differ. */
-    void compare(String declaration, Message was, Message now) {
+    public void compare(String declaration, Message was, Message now) {
         compare(declaration, text(was), text(now));
     }
 
     /** Adds a line if the options of a field differ. Its default and its JSON name are written as options too. */
-    void compareFields(String declaration, FieldDescriptorProto was, FieldDescriptorProto now) {
+    public void compareFields(String declaration, FieldDescriptorProto was, FieldDescriptorProto now) {
         compare(declaration, fieldText(was), fieldText(now));
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Three-way merge of the owner's options. */
-final class OptionMerge {
+public final class OptionMerge {
 
     private OptionMerge() {}
 
@@ -21,7 +21,7 @@ final class OptionMerge {
      * @param ourTypes the types that declare our rules, for the message
      * @throws SchemaMismatchException if the sides changed a value differently, with a list of all
      */
-    static OwnerOptions of(
+    public static OwnerOptions of(
             List<OwnerOptions> bases,
             OwnerOptions ours,
             OwnerOptions theirs,

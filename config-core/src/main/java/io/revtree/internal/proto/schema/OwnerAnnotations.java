@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Reader and writer of {@link OwnerOptions} as annotations in proto files, by number and shape. */
-final class OwnerAnnotations {
+public final class OwnerAnnotations {
 
     private final OwnerOptions wanted;
     private final boolean hasRules;
@@ -29,7 +29,7 @@ final class OwnerAnnotations {
     }
 
     /** Returns the options that files state. */
-    static OwnerOptions read(FileDescriptorSet... sets) {
+    public static OwnerOptions read(FileDescriptorSet... sets) {
         Map<Slot, String> values = new HashMap<>();
         for (FileDescriptorSet files : sets) {
             SchemaFiles.messages(files).forEach((name, message) -> {
@@ -64,7 +64,7 @@ final class OwnerAnnotations {
     }
 
     /** Returns the files with an annotation for each option that is set, and with none for any other. */
-    static FileDescriptorSet write(FileDescriptorSet files, OwnerOptions wanted) {
+    public static FileDescriptorSet write(FileDescriptorSet files, OwnerOptions wanted) {
         OwnerAnnotations writer = new OwnerAnnotations(wanted);
         FileDescriptorSet.Builder written = files.toBuilder();
         for (FileDescriptorProto.Builder file : written.getFileBuilderList()) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * An option of {@code revtree/rules.proto} or a rule on values, with all that differs between such options.
  * {@link OwnerOptions} has what they share. A value is a text, and {@link #OFF} switches the option off.
  */
-enum OwnerOption {
+public enum OwnerOption {
     DEEP_MERGE(7761776, Target.MESSAGE, Form.BOOL, "deep_merge") {
         @Override
         @Nullable
@@ -187,7 +187,7 @@ enum OwnerOption {
     }
 
     static final String OFF = "";
-    static final String ON = "true";
+    public static final String ON = "true";
 
     final int number;
     final Target target;
@@ -200,7 +200,7 @@ enum OwnerOption {
     final @Nullable String messageType;
 
     /** The feature that a program must know to write a tree that has the option; null if any program may. */
-    final @Nullable String feature;
+    public final @Nullable String feature;
 
     /** Creates an option of {@code revtree/rules.proto}. */
     OwnerOption(int number, Target target, Form form, @Nullable String feature) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnerOptions {
 
     /** An option on the declaration with a full name. */
-    record Slot(OwnerOption option, String name) {
+    public record Slot(OwnerOption option, String name) {
 
         private static final Comparator<Slot> ORDER =
                 Comparator.comparing(Slot::option).thenComparing(Slot::name);
@@ -57,7 +57,7 @@ public final class OwnerOptions {
 
     private final SortedMap<Slot, String> values = new TreeMap<>(Slot.ORDER);
 
-    OwnerOptions(Map<Slot, String> values) {
+    public OwnerOptions(Map<Slot, String> values) {
         this.values.putAll(values);
     }
 
@@ -110,7 +110,7 @@ public final class OwnerOptions {
     }
 
     /** Returns these options with rules on if they have a reference or a unique field, and do not state the switch. */
-    OwnerOptions withImpliedSwitch(String root) {
+    public OwnerOptions withImpliedSwitch(String root) {
         return !states(OwnerOption.RULES) && (has(OwnerOption.REFERS_TO) || has(OwnerOption.UNIQUE))
                 ? withRules(root, true)
                 : this;
@@ -120,31 +120,31 @@ public final class OwnerOptions {
      * Returns these options as a schema keeps them: with rules on, in their canonical encoding; with rules off, without
      * references and unique fields.
      */
-    OwnerOptions normal(SchemaTypes types) {
+    public OwnerOptions normal(SchemaTypes types) {
         return has(OwnerOption.RULES)
                 ? canonical(types)
                 : filter((place, value) -> !place.option().impliesRules() || value.equals(OFF));
     }
 
     /** Returns these options with one encoding for equal rules on values. */
-    OwnerOptions canonical(SchemaTypes types) {
+    public OwnerOptions canonical(SchemaTypes types) {
         OwnerOptions canonical = new OwnerOptions(values);
         canonical.values.replaceAll((place, value) -> types.rules().canonical(place.option(), value));
         return canonical;
     }
 
     /** Returns the rules on values alone. */
-    OwnerOptions valueRules() {
+    public OwnerOptions valueRules() {
         return filter((place, value) -> place.option().isValueRule());
     }
 
     /** Returns these options without the rules on values. */
-    OwnerOptions withoutValueRules() {
+    public OwnerOptions withoutValueRules() {
         return filter((place, value) -> !place.option().isValueRule());
     }
 
     /** Returns the values of one option alone. */
-    OwnerOptions only(OwnerOption option) {
+    public OwnerOptions only(OwnerOption option) {
         return filter((place, value) -> place.option() == option);
     }
 
@@ -159,17 +159,17 @@ public final class OwnerOptions {
     }
 
     /** Returns the declarations that have an option set. */
-    Stream<GenericDescriptor> places(SchemaTypes types) {
+    public Stream<GenericDescriptor> places(SchemaTypes types) {
         return set().values.keySet().stream().map(place -> place.in(types)).filter(Objects::nonNull);
     }
 
     /** Returns whether an option is set, or stated to be off, at any place. */
-    boolean states(OwnerOption option) {
+    public boolean states(OwnerOption option) {
         return values.keySet().stream().anyMatch(place -> place.option() == option);
     }
 
     /** Returns whether an option is set at any place. */
-    boolean has(OwnerOption option) {
+    public boolean has(OwnerOption option) {
         return values.entrySet().stream()
                 .anyMatch(entry ->
                         entry.getKey().option() == option && !entry.getValue().equals(OFF));
@@ -181,7 +181,7 @@ public final class OwnerOptions {
     }
 
     /** Returns the values of one option that are set, by the full names of their places. */
-    SortedMap<String, String> of(OwnerOption option) {
+    public SortedMap<String, String> of(OwnerOption option) {
         SortedMap<String, String> found = new TreeMap<>();
         set().values.forEach((place, value) -> {
             if (place.option() == option) {
@@ -192,7 +192,7 @@ public final class OwnerOptions {
     }
 
     /** Returns the names of the set options that every writer must know, sorted. */
-    List<String> required() {
+    public List<String> required() {
         return set().values.keySet().stream()
                 .map(place -> place.option().feature)
                 .filter(Objects::nonNull)
@@ -202,17 +202,17 @@ public final class OwnerOptions {
     }
 
     /** Returns these options without those that every writer must know, except for the named ones. */
-    OwnerOptions requiringOnly(List<String> names) {
+    public OwnerOptions requiringOnly(List<String> names) {
         return filter((place, value) -> place.option().feature == null || names.contains(place.option().feature));
     }
 
     /** Returns these options without those that are off. */
-    OwnerOptions set() {
+    public OwnerOptions set() {
         return filter((place, value) -> !value.equals(OFF));
     }
 
     /** Returns these options with the values that others state. */
-    OwnerOptions overlaidBy(OwnerOptions others) {
+    public OwnerOptions overlaidBy(OwnerOptions others) {
         OwnerOptions both = new OwnerOptions(values);
         both.values.putAll(others.values);
         return both;
@@ -225,7 +225,7 @@ public final class OwnerOptions {
     }
 
     /** Adds a line with the remedy for each value that does not fit the types. */
-    void check(SchemaTypes types, Collection<String> problems) {
+    public void check(SchemaTypes types, Collection<String> problems) {
         values.forEach((place, value) -> {
             String problem = problem(place, value, types);
             if (problem != null) {
@@ -235,7 +235,7 @@ public final class OwnerOptions {
     }
 
     /** Returns these options without the values that do not fit the types. */
-    OwnerOptions fitting(SchemaTypes types) {
+    public OwnerOptions fitting(SchemaTypes types) {
         return filter((place, value) -> problem(place, value, types) == null);
     }
 
@@ -253,12 +253,12 @@ public final class OwnerOptions {
     }
 
     /** Returns the set options in the names of another version of their types, as far as they fit it. */
-    OwnerOptions carried(SchemaTypes from, SchemaTypes to) {
+    public OwnerOptions carried(SchemaTypes from, SchemaTypes to) {
         return carried(from, to, lost -> {});
     }
 
     /** Returns the set options that have no place in another version of their types, or do not fit it, for people. */
-    List<String> lostIn(SchemaTypes from, SchemaTypes to) {
+    public List<String> lostIn(SchemaTypes from, SchemaTypes to) {
         Set<String> lost = new LinkedHashSet<>();
         OwnerOptions unused = carried(from, to, place -> lost.add(place.option().label() + " of " + place.name()));
         return List.copyOf(lost);
@@ -299,12 +299,12 @@ public final class OwnerOptions {
     }
 
     /** Returns the rules on fields, oneofs and messages that are set. */
-    OwnerOptions rules() {
+    public OwnerOptions rules() {
         return filter((place, value) -> place.option().isRule() && !value.equals(OFF));
     }
 
     /** Returns the rules by the full name of their message, in a form that does not depend on names of fields. */
-    Map<String, Set<String>> rulesByType(SchemaTypes types) {
+    public Map<String, Set<String>> rulesByType(SchemaTypes types) {
         Map<String, Set<String>> byType = new HashMap<>();
         rules().values.forEach((place, value) -> {
             GenericDescriptor at = place.in(types);
@@ -321,7 +321,7 @@ public final class OwnerOptions {
     }
 
     /** Returns the options on those declarations of their own types that an older version lacks. */
-    OwnerOptions newTo(SchemaTypes own, SchemaTypes older) {
+    public OwnerOptions newTo(SchemaTypes own, SchemaTypes older) {
         if (values.isEmpty()) {
             return this;
         }
@@ -330,17 +330,17 @@ public final class OwnerOptions {
     }
 
     /** Returns the options at the places whose names some types lack. */
-    OwnerOptions absentFrom(SchemaTypes types) {
+    public OwnerOptions absentFrom(SchemaTypes types) {
         return filter((place, value) -> place.in(types) == null);
     }
 
     /** Returns these options without those at the places of others. */
-    OwnerOptions without(OwnerOptions others) {
+    public OwnerOptions without(OwnerOptions others) {
         return filter((place, value) -> !others.values.containsKey(place));
     }
 
     /** Returns the values that the options of a newer version of the types change. A rule that was off is never weakened. */
-    List<SchemaChange> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
+    public List<SchemaChange> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
         OwnerOptions before = canonical(types).carried(types, newerTypes);
         OwnerOptions after = newer.canonical(newerTypes);
         List<SchemaChange> changes = new ArrayList<>();

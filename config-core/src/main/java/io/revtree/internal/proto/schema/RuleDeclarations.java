@@ -85,7 +85,7 @@ public final class RuleDeclarations {
     }
 
     /** Returns whether one of the two {@code validate.proto} is among the files. */
-    boolean isPresent() {
+    public boolean isPresent() {
         return files.getFileList().stream().anyMatch(RuleDeclarations::isValidateProto);
     }
 
@@ -129,7 +129,7 @@ public final class RuleDeclarations {
     }
 
     /** Returns the files with those of these declarations that some rules need and others lack, with their imports. */
-    FileDescriptorSet lackedBy(RuleDeclarations others, OwnerOptions rules) {
+    public FileDescriptorSet lackedBy(RuleDeclarations others, OwnerOptions rules) {
         Set<String> needed = new HashSet<>();
         Set<FieldDescriptor> used = new HashSet<>();
         rules.forEach((option, value) -> {

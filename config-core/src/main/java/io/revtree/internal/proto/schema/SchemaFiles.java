@@ -38,12 +38,12 @@ public final class SchemaFiles {
     private SchemaFiles() {}
 
     /** Returns the canonical encoding of files. */
-    static byte[] canonical(FileDescriptorSet files) {
+    public static byte[] canonical(FileDescriptorSet files) {
         return Canonical.encode(FILES, files.toByteArray());
     }
 
     /** Returns the file of a type with everything that it imports. Each file comes after its imports. */
-    static FileDescriptorSet of(Descriptor root) {
+    public static FileDescriptorSet of(Descriptor root) {
         Map<String, FileDescriptorProto> files = new TreeMap<>();
         collect(root.getFile(), files);
         makeCanonical(files, root.getFile().getName().equals(CanonicalProtoFile.DESCRIPTOR_PROTO));
@@ -66,14 +66,14 @@ public final class SchemaFiles {
     }
 
     /** Returns files by their names, in their order. */
-    static Map<String, FileDescriptorProto> byName(FileDescriptorSet files) {
+    public static Map<String, FileDescriptorProto> byName(FileDescriptorSet files) {
         Map<String, FileDescriptorProto> byName = new LinkedHashMap<>();
         files.getFileList().forEach(file -> byName.put(file.getName(), file));
         return byName;
     }
 
     /** Returns the named files with all that they import, as far as a set has them. Each comes after its imports. */
-    static FileDescriptorSet withImports(Collection<String> names, FileDescriptorSet all) {
+    public static FileDescriptorSet withImports(Collection<String> names, FileDescriptorSet all) {
         Map<String, FileDescriptorProto> files = byName(all);
         Map<String, FileDescriptorProto> needed = new HashMap<>();
         Deque<String> open = new ArrayDeque<>(names);
@@ -119,7 +119,7 @@ public final class SchemaFiles {
      * Returns files without those whose messages are all in {@code others}, under whatever name. The remaining files
      * import the others instead.
      */
-    static FileDescriptorSet withoutCopies(FileDescriptorSet files, FileDescriptorSet others) {
+    public static FileDescriptorSet withoutCopies(FileDescriptorSet files, FileDescriptorSet others) {
         Map<String, String> declaring = new HashMap<>();
         others.getFileList().forEach(file -> topLevel(file).forEach(name -> declaring.put(name, file.getName())));
         Map<String, String> names = new HashMap<>();
@@ -167,7 +167,7 @@ public final class SchemaFiles {
      *
      * @throws InvalidSchemaException if the message or imported files are missing
      */
-    static Descriptor link(FileDescriptorSet files, String root) {
+    public static Descriptor link(FileDescriptorSet files, String root) {
         Map<String, FileDescriptorProto> protos = byName(files);
         List<String> problems = new ArrayList<>();
         protos.values()
@@ -201,7 +201,7 @@ public final class SchemaFiles {
     }
 
     /** Returns the descriptor of a file whose imports are linked already. */
-    static FileDescriptor link(FileDescriptorProto proto, Map<String, FileDescriptor> linked) {
+    public static FileDescriptor link(FileDescriptorProto proto, Map<String, FileDescriptor> linked) {
         SchemaProblems.refuse(proto.getDependencyList().stream()
                 .filter(name -> !linked.containsKey(name))
                 .map(name -> "%s imports %s, which is missing".formatted(proto.getName(), name))

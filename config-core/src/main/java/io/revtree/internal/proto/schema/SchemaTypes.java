@@ -29,15 +29,14 @@ import org.jspecify.annotations.Nullable;
  * @param annotated the types that the root's file has or imports, with the declarations made in code
  * @param rules the declarations of the rules on values
  */
-record SchemaTypes(
+public record SchemaTypes(
         Descriptor root,
         Map<String, Descriptor> byName,
         Map<String, DescriptorProto> annotated,
         RuleDeclarations rules) {
 
     /** Returns the field with a full name; null if there is none. */
-    @Nullable
-    FieldDescriptor field(String name) {
+    public @Nullable FieldDescriptor field(String name) {
         int dot = name.lastIndexOf('.');
         Descriptor owner = dot < 0 ? null : byName.get(name.substring(0, dot));
         return owner == null ? null : owner.findFieldByName(name.substring(dot + 1));
@@ -56,7 +55,7 @@ record SchemaTypes(
     }
 
     /** Returns the fields of all types of nodes whose values are nodes too. */
-    List<FieldDescriptor> childFields() {
+    public List<FieldDescriptor> childFields() {
         List<FieldDescriptor> found = new ArrayList<>();
         Set<Descriptor> seen = new HashSet<>(Set.of(root));
         Deque<Descriptor> open = new ArrayDeque<>(seen);
@@ -86,7 +85,7 @@ record SchemaTypes(
         return Annotations.childKey(declared(field)) != null && !isRealTime(field);
     }
 
-    boolean isRealTime(FieldDescriptor field) {
+    public boolean isRealTime(FieldDescriptor field) {
         return Annotations.role(Annotations.access(declared(field))) == FieldRole.REAL_TIME;
     }
 
@@ -95,7 +94,7 @@ record SchemaTypes(
     }
 
     /** Returns a field with its annotations; empty for one of a type that only an Any holds. */
-    FieldDescriptorProto declared(FieldDescriptor field) {
+    public FieldDescriptorProto declared(FieldDescriptor field) {
         DescriptorProto message = annotated.get(field.getContainingType().getFullName());
         return message == null ? FieldDescriptorProto.getDefaultInstance() : message.getField(field.getIndex());
     }
@@ -105,7 +104,7 @@ record SchemaTypes(
      * lacks it. Fields and predefined rules are matched by number, and oneofs by their members.
      * Messages are matched by name, or else by the fields that hold them.
      */
-    UnaryOperator<@Nullable GenericDescriptor> counterpartsIn(SchemaTypes other) {
+    public UnaryOperator<@Nullable GenericDescriptor> counterpartsIn(SchemaTypes other) {
         Map<String, Descriptor> same = new HashMap<>(other.byName);
         same.keySet().retainAll(byName.keySet());
         Deque<Descriptor> open = new ArrayDeque<>(
@@ -134,7 +133,7 @@ record SchemaTypes(
      * Returns all types of another version that read the values of each of these types, by its full name. There are
      * several if the fields that hold a type have different types there.
      */
-    Map<String, Set<Descriptor>> successorsIn(SchemaTypes other) {
+    public Map<String, Set<Descriptor>> successorsIn(SchemaTypes other) {
         Map<String, Set<Descriptor>> successors = new TreeMap<>();
         new SchemaWalk() {
             // Two successors can have one name, if a type for an Any is hidden by an imported one.
@@ -150,7 +149,7 @@ record SchemaTypes(
     }
 
     /** Returns the full names of some types and of all types whose values can hold one of them, or an Any. */
-    Set<String> reaching(Set<String> names) {
+    public Set<String> reaching(Set<String> names) {
         Map<String, List<String>> holders = new HashMap<>();
         byName.forEach((name, type) -> type.getFields().stream()
                 .filter(SchemaTypes::isMessage)
@@ -169,21 +168,21 @@ record SchemaTypes(
     }
 
     /** Returns whether the root can hold an Any, at any depth. */
-    boolean canHoldAny() {
+    public boolean canHoldAny() {
         return reaching(Set.of()).contains(root.getFullName());
     }
 
     /** Returns whether an Any could name a message of another version, and no message here has that name. */
-    boolean lacksNameOf(Descriptor type) {
+    public boolean lacksNameOf(Descriptor type) {
         return !type.getOptions().getMapEntry() && !byName.containsKey(type.getFullName());
     }
 
-    static boolean isMessage(FieldDescriptor field) {
+    public static boolean isMessage(FieldDescriptor field) {
         return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
     }
 
     /** Returns the message that has a field or a oneof, or the message itself. */
-    static Descriptor owner(GenericDescriptor place) {
+    public static Descriptor owner(GenericDescriptor place) {
         return place instanceof FieldDescriptor field
                 ? field.getContainingType()
                 : place instanceof OneofDescriptor oneof ? oneof.getContainingType() : (Descriptor) place;

@@ -13,12 +13,12 @@ import java.util.Set;
  * A depth-first walk over two versions of message types, which pairs their fields by number. Each comparison of schemas overrides
  * the steps that it needs. Either version may be the older one; the first gives the order of the fields. Used once.
  */
-abstract class SchemaWalk {
+public abstract class SchemaWalk {
 
     private final Set<List<String>> visited = new HashSet<>();
 
     /** Visits two versions of a message, and the types that their common fields hold. */
-    final void walk(Descriptor one, Descriptor other) {
+    public final void walk(Descriptor one, Descriptor other) {
         if (!isFirstVisit(one, other)) {
             return;
         }
@@ -39,7 +39,7 @@ abstract class SchemaWalk {
     }
 
     /** Visits two versions of a field, and their types if both are messages or both are enums. */
-    final void walk(FieldDescriptor one, FieldDescriptor other) {
+    public final void walk(FieldDescriptor one, FieldDescriptor other) {
         if (!fields(one, other) || one.getJavaType() != other.getJavaType()) {
             return;
         }
@@ -52,7 +52,7 @@ abstract class SchemaWalk {
     }
 
     /** Walks from each message that has the same name in both versions, since an Any finds its type by name. */
-    final void walkByName(Map<String, Descriptor> one, Map<String, Descriptor> other) {
+    public final void walkByName(Map<String, Descriptor> one, Map<String, Descriptor> other) {
         one.forEach((name, type) -> {
             Descriptor there = other.get(name);
             if (there != null) {

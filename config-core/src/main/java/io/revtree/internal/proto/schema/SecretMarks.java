@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The check of the fields that a schema marks as secrets. Equal values have different sealed texts, so nothing that the
  * tree compares can be sealed: keys, merge keys, references and unique fields.
  */
-final class SecretMarks {
+public final class SecretMarks {
 
     static final String ANY = "google.protobuf.Any";
 
@@ -36,7 +36,7 @@ final class SecretMarks {
     /** The kind of key, for people, by the full name of each field that identifies children or elements. */
     private final Map<String, String> keys = new HashMap<>();
 
-    SecretMarks(SchemaTypes types, OwnerOptions options) {
+    public SecretMarks(SchemaTypes types, OwnerOptions options) {
         this.types = types;
         this.options = options;
         options.of(OwnerOption.MERGE_KEY).keySet().stream()
@@ -53,7 +53,7 @@ final class SecretMarks {
     }
 
     /** Returns a line with place and remedy for each mark that contradicts the types or other options. */
-    static List<String> problems(SchemaTypes types, OwnerOptions options) {
+    public static List<String> problems(SchemaTypes types, OwnerOptions options) {
         if (!options.has(OwnerOption.SECRET)) {
             return List.of();
         }
@@ -70,7 +70,7 @@ final class SecretMarks {
     }
 
     /** Returns a line with place and remedy for each extension with the annotation, which would have no effect. */
-    static List<String> markedExtensions(FileDescriptorSet files) {
+    public static List<String> markedExtensions(FileDescriptorSet files) {
         return extensions(files)
                 .filter(extension -> Annotations.isSet(extension, OwnerOption.SECRET.number))
                 .map(extension -> "%s of %s: an extension cannot be a secret; make it a field of the message"
@@ -83,7 +83,7 @@ final class SecretMarks {
      *
      * @param holders the full names of the messages that can hold secrets
      */
-    static List<String> holdingExtensions(FileDescriptorSet files, Set<String> holders) {
+    public static List<String> holdingExtensions(FileDescriptorSet files, Set<String> holders) {
         return extensions(files)
                 .filter(extension -> !fullName(extension.getExtendee()).startsWith("google.protobuf."))
                 .filter(extension -> holders.contains(fullName(extension.getTypeName())))
@@ -97,7 +97,7 @@ final class SecretMarks {
     }
 
     /** Returns the full names of the messages that can hold a marked field. */
-    static Set<String> holders(SchemaTypes types, List<FieldDescriptor> marks) {
+    public static Set<String> holders(SchemaTypes types, List<FieldDescriptor> marks) {
         return types.reaching(marks.stream()
                 .map(field -> field.getContainingType().getFullName())
                 .collect(Collectors.toSet()));
@@ -114,7 +114,7 @@ final class SecretMarks {
     }
 
     /** The reason why a field cannot be a secret, and the remedy for an owner who has marked it. */
-    record Obstacle(String reason, String remedy) {
+    public record Obstacle(String reason, String remedy) {
 
         @Override
         public String toString() {
@@ -141,8 +141,7 @@ final class SecretMarks {
     }
 
     /** Returns why a field cannot be a secret; null if it can. */
-    @Nullable
-    Obstacle problem(FieldDescriptor field) {
+    public @Nullable Obstacle problem(FieldDescriptor field) {
         Obstacle ofType = typeProblem(field);
         if (ofType != null) {
             return ofType;
@@ -195,7 +194,7 @@ final class SecretMarks {
     }
 
     /** Returns the fields at any depth below some fields, without keys of maps and the fields of Any and FieldMask. */
-    static Set<FieldDescriptor> below(Collection<FieldDescriptor> fields) {
+    public static Set<FieldDescriptor> below(Collection<FieldDescriptor> fields) {
         Set<FieldDescriptor> found = new HashSet<>();
         Set<Descriptor> seen = new HashSet<>();
         Deque<FieldDescriptor> open = new ArrayDeque<>(fields);
@@ -215,16 +214,16 @@ final class SecretMarks {
         return found;
     }
 
-    static boolean isText(FieldDescriptor field) {
+    public static boolean isText(FieldDescriptor field) {
         return field.getType() == FieldDescriptor.Type.STRING || field.getType() == FieldDescriptor.Type.BYTES;
     }
 
-    static boolean isAny(FieldDescriptor field) {
+    public static boolean isAny(FieldDescriptor field) {
         return SchemaTypes.isMessage(field)
                 && field.getMessageType().getFullName().equals(ANY);
     }
 
-    static boolean isProtobufsOwn(Descriptor type) {
+    public static boolean isProtobufsOwn(Descriptor type) {
         return type.getFile().getName().startsWith("google/protobuf/");
     }
 }

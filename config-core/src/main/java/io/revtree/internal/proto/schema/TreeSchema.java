@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 public final class TreeSchema {
 
     private final NodeType root;
-    final FileDescriptorSet imported;
-    final AnyTypes anyTypes;
+    public final FileDescriptorSet imported;
+    public final AnyTypes anyTypes;
     private final byte[] storedBody;
-    final SchemaTypes types;
-    final OwnerOptions options;
+    public final SchemaTypes types;
+    public final OwnerOptions options;
 
     /** True if an upgrade gives the sealing key also to a tree that has another one. */
-    final boolean replacesKey;
+    public final boolean replacesKey;
 
     private final boolean isDeepMerge;
     private final boolean hasRules;
@@ -90,7 +90,7 @@ public final class TreeSchema {
      *
      * @param options returns options that fit the types
      */
-    static TreeSchema of(
+    public static TreeSchema of(
             NodeType root,
             FileDescriptorSet imported,
             AnyTypes anyTypes,
@@ -146,7 +146,7 @@ public final class TreeSchema {
     }
 
     /** @param options makes the options of the schema from those that the files state */
-    static TreeSchema compile(
+    public static TreeSchema compile(
             Message prototype,
             Declarations declarations,
             FileDescriptorSet further,

@@ -67,7 +67,7 @@ public sealed class Container permits VisibleChildren {
         return size < 0 ? settled.size() : size;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return size < 0 ? settled.isEmpty() : size == 0;
     }
 
@@ -97,7 +97,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /** Returns an iterator as {@link #entries} does, over the child with a key and those after it. */
-    Iterator<MapEntry<Node>> entriesFrom(Key first) {
+    public Iterator<MapEntry<Node>> entriesFrom(Key first) {
         MapCursor<Node> cursor = settled.cursorFrom(first);
         return edits.isEmpty() ? new Entries(cursor) : new EditedEntries(cursor, edits.ascendingFrom(first), null);
     }
@@ -166,8 +166,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /** Returns this container with a child under a new key, or null if the key exists. */
-    @Nullable
-    Container insertIfAbsent(Key key, Node child, @Nullable EditOwner owner) {
+    public @Nullable Container insertIfAbsent(Key key, Node child, @Nullable EditOwner owner) {
         return get(key) == null ? insert(key, child, owner) : null;
     }
 
@@ -182,7 +181,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /** Returns this container without the child at a position; the later ones move up. */
-    Container removeAt(int position, @Nullable EditOwner owner) {
+    public Container removeAt(int position, @Nullable EditOwner owner) {
         List<Node> behind = new ArrayList<>();
         entries(Key.ofPosition(position)).forEachRemaining(entry -> behind.add(entry.value()));
 
@@ -195,7 +194,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /** Returns this container with a child at a position up to its size; the later ones move down. */
-    Container insertAt(int position, Node child, @Nullable EditOwner owner) {
+    public Container insertAt(int position, Node child, @Nullable EditOwner owner) {
         List<Node> moved = new ArrayList<>(List.of(child));
         entriesFrom(Key.ofPosition(position)).forEachRemaining(entry -> moved.add(entry.value()));
         long end = size();
@@ -209,7 +208,7 @@ public sealed class Container permits VisibleChildren {
     }
 
     /** Returns this container with a child set or removed, which changes the number of children by the given growth. */
-    Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
+    public Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
         long next = growth == 0 ? size : size() + growth;
         return new Container(settled, edits.put(key, new MapEdit<>(key, child), owner), next);
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Cache of the {@link ContentId}s of containers down to a depth. Computing one reads all children, and a client that
  * reads a container by pages gets the same one with each page. Thread-safe.
  */
-final class ContainerIds {
+public final class ContainerIds {
 
     private static final int IDS_MAX = 1_000;
 
@@ -18,7 +18,7 @@ final class ContainerIds {
     private final Map<Level, BlobId> ids = new ConcurrentHashMap<>();
 
     /** @param depth how many levels below each child count; -1 for all */
-    BlobId of(Container container, int depth) {
+    public BlobId of(Container container, int depth) {
         BlobId whole = ContentId.of(container, -1);
         if (depth < 0) {
             return whole;

@@ -15,17 +15,17 @@ import java.util.List;
  * object with exactly this content, so equal content has an equal hash wherever it stands. With all levels it costs no
  * reads of what is below.
  */
-final class ContentId {
+public final class ContentId {
 
     private ContentId() {}
 
     /** @param depth how many levels of children count; -1 for all */
-    static BlobId of(Node node, int depth) {
+    public static BlobId of(Node node, int depth) {
         return cut(node, depth).hash().id();
     }
 
     /** @param depth how many levels below each child count; -1 for all */
-    static BlobId of(Container container, int depth) {
+    public static BlobId of(Container container, int depth) {
         Container hashed = cut(container, depth).hash();
         if (hashed.isEmpty()) {
             return StoredObject.encode(ObjectKind.CHUNK, List.of(), new byte[0]).id();

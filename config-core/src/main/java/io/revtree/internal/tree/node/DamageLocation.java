@@ -8,17 +8,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the path in the tree to a {@link CorruptObjectException}, so that users see which part is unreadable. */
-final class DamageLocation {
+public final class DamageLocation {
 
     private DamageLocation() {}
 
     /** Returns the damage with a path, unless it has one already. */
-    static CorruptObjectException at(ConfigPath path, CorruptObjectException damage) {
+    public static CorruptObjectException at(ConfigPath path, CorruptObjectException damage) {
         return damage.path() == null ? new CorruptObjectException(path.toString(), damage) : damage;
     }
 
     /** Runs a read that concerns a path, and adds the path to damage that it finds. */
-    static <T extends @Nullable Object> T at(ConfigPath path, Supplier<T> step) {
+    public static <T extends @Nullable Object> T at(ConfigPath path, Supplier<T> step) {
         try {
             return step.get();
         } catch (CorruptObjectException e) {
@@ -27,7 +27,7 @@ final class DamageLocation {
     }
 
     /** Wraps an iterator whose elements are at a path or below it, and adds the path to damage that it finds. */
-    static <T> Iterator<T> at(ConfigPath path, Iterator<T> elements) {
+    public static <T> Iterator<T> at(ConfigPath path, Iterator<T> elements) {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

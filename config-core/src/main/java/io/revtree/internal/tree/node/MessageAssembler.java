@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Assembles messages from nodes and their descendants, up to {@link ConfigView#READ_BYTES_MAX} of encoded fields in
  * total. Each read has its own assembler. Not thread-safe.
  */
-final class MessageAssembler {
+public final class MessageAssembler {
 
     /** One step from the starting path towards the current node: a field and, for a container, its child. */
     private record Step(ChildField field, @Nullable MapEntry<Node> child) {}
@@ -30,7 +30,7 @@ final class MessageAssembler {
     private @Nullable Step listed;
 
     /** Creates an assembler that starts at a path, which its exceptions name. */
-    MessageAssembler(ConfigPath path) {
+    public MessageAssembler(ConfigPath path) {
         this.path = path;
     }
 
@@ -66,7 +66,7 @@ final class MessageAssembler {
     }
 
     /** Returns a node as it is stored, with {@code depth} levels of children; with all if that is negative. */
-    Message message(Node node, int depth) {
+    public Message message(Node node, int depth) {
         return message(node, depth, null, null);
     }
 
@@ -76,7 +76,7 @@ final class MessageAssembler {
      * @param readHooks null for the stored fields
      * @param of the field that contains the node; null for the root
      */
-    Message message(Node node, int depth, @Nullable ReadHooks readHooks, @Nullable ChildField of) {
+    public Message message(Node node, int depth, @Nullable ReadHooks readHooks, @Nullable ChildField of) {
         if (way.size() > ConfigPath.SEGMENTS_MAX) {
             throw new CorruptObjectException("nodes stand within nodes, deeper than any path leads");
         }

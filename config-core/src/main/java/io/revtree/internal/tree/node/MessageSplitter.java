@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
  * Splits a user's messages into nodes. It works on the encoded bytes: so nothing of the user's is kept, and generated
  * and dynamic messages are treated alike. Stored fields that this program's schema does not know are kept.
  */
-final class MessageSplitter {
+public final class MessageSplitter {
 
     private final TreeContext context;
     private final boolean strict;
     private final @Nullable FieldFilter filter;
 
-    MessageSplitter(TreeContext context, boolean strict, @Nullable FieldFilter filter) {
+    public MessageSplitter(TreeContext context, boolean strict, @Nullable FieldFilter filter) {
         this.filter = filter;
         this.context = context;
         this.strict = strict;
     }
 
     /** Returns the own fields of a message, which must not contain children. */
-    byte[] own(NodeType type, Message message, ConfigPath at) {
+    public byte[] own(NodeType type, Message message, ConfigPath at) {
         Canonical.Split split = split(type, message, at);
         if (!split.children().isEmpty()) {
             ChildField child = type.child(split.children().get(0).number());
@@ -91,7 +91,7 @@ final class MessageSplitter {
     }
 
     /** Returns the node's fields after an update with {@code own}, which is from a message of the given type. */
-    byte[] updated(Node node, Descriptor given, byte[] own) {
+    public byte[] updated(Node node, Descriptor given, byte[] own) {
         OlderVersion older = node.codec().olderVersion(given);
         if (older != null) {
             return Fields.updated(older.shape(), older.joined(), node.own(), own);
@@ -100,7 +100,7 @@ final class MessageSplitter {
     }
 
     /** Returns the node's fields after an update with {@code own} that is limited to the masked fields. */
-    byte[] updated(Node node, Descriptor given, byte[] own, FieldMask mask, ConfigPath at) {
+    public byte[] updated(Node node, Descriptor given, byte[] own, FieldMask mask, ConfigPath at) {
         OlderVersion older = node.codec().olderVersion(given);
         return Fields.masked(
                 older == null ? node.type().shape() : older.shape(),
@@ -112,14 +112,14 @@ final class MessageSplitter {
     }
 
     /** Returns the new fields of a node after they have passed the filter. */
-    byte[] admitted(Node node, byte[] own, ConfigPath at) {
+    public byte[] admitted(Node node, byte[] own, ConfigPath at) {
         return filter == null || node.ownEquals(own)
                 ? own
                 : bounded(filter.admit(context.rootType(), at, node.own(), own), at);
     }
 
     /** Refuses a change of READ_ONLY fields of an existing node, if strict. */
-    void checkReadOnly(Node node, byte[] own, ConfigPath at) {
+    public void checkReadOnly(Node node, byte[] own, ConfigPath at) {
         if (!strict) {
             return;
         }
@@ -135,12 +135,12 @@ final class MessageSplitter {
      *
      * @param existing the node that is at the path now; it is returned if nothing differs
      */
-    Node node(NodeType type, Message message, @Nullable Node existing, ConfigPath at) {
+    public Node node(NodeType type, Message message, @Nullable Node existing, ConfigPath at) {
         return node(type, message.getDescriptorForType(), split(type, message, at), existing, at);
     }
 
     /** Returns the node for a message that is added to a container. */
-    Node added(ChildField field, Container container, Message message, ConfigPath within) {
+    public Node added(ChildField field, Container container, Message message, ConfigPath within) {
         Canonical.Split split = split(field.type(), message, within);
         ConfigPath at = within;
         if (filter != null) { // only a filter needs the child's own path

@@ -36,7 +36,7 @@ public final class Node implements LeafValue<Node> {
      */
     private static final int KEPT_BYTES_MAX = 512;
 
-    static final Child[] NO_CHILDREN = {};
+    public static final Child[] NO_CHILDREN = {};
 
     private static final VarHandle MESSAGE;
 
@@ -117,7 +117,7 @@ public final class Node implements LeafValue<Node> {
         return Fields.isReplaced(codec.type().shape(), codec.shape(), bytes, ownFrom, ownTo);
     }
 
-    int ownBytes() {
+    public int ownBytes() {
         return ownTo - ownFrom;
     }
 
@@ -126,7 +126,7 @@ public final class Node implements LeafValue<Node> {
         return Arrays.equals(bytes, ownFrom, ownTo, other.bytes, other.ownFrom, other.ownTo);
     }
 
-    boolean ownEquals(byte[] own) {
+    public boolean ownEquals(byte[] own) {
         return Arrays.equals(bytes, ownFrom, ownTo, own, 0, own.length);
     }
 
@@ -136,7 +136,7 @@ public final class Node implements LeafValue<Node> {
     }
 
     /** Returns the array behind {@link #children}; callers must not change it. */
-    Child[] childArray() {
+    public Child[] childArray() {
         return children;
     }
 
@@ -207,7 +207,7 @@ public final class Node implements LeafValue<Node> {
     }
 
     /** Returns this node with other child fields, which must be in ascending order of their numbers. */
-    Node withChildren(Child[] next) {
+    public Node withChildren(Child[] next) {
         Node changed = new Node(codec, bytes, ownFrom, ownTo, next, null);
         changed.shareMessageOf(this);
         return changed;
@@ -230,7 +230,7 @@ public final class Node implements LeafValue<Node> {
      * Counts the unhashed edits in this node and below it; many bytes count as several edits. Stops counting beyond
      * {@code max}.
      */
-    int edits(int max) {
+    public int edits(int max) {
         if (form != null) {
             return 0;
         }
@@ -287,7 +287,7 @@ public final class Node implements LeafValue<Node> {
      * Returns the object of a hashed node. If the node is stored inside another object, its own one is encoded for each
      * call.
      */
-    StoredObject object() {
+    public StoredObject object() {
         if (form instanceof StoredObject object) {
             return object;
         }

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the nodes of one type. Each opened root has one for each type. Thread-safe. */
-final class NodeCodec implements ValueDecoder<Node> {
+public final class NodeCodec implements ValueDecoder<Node> {
 
     private static final int VERSIONS_MAX = 16;
 

@@ -59,14 +59,13 @@ public final class PathIndex {
     }
 
     /** Returns the message at a path of a state, or null if the index does not have it. */
-    @Nullable
-    Message get(Node root, String path) {
+    public @Nullable Message get(Node root, String path) {
         State state = indexed;
         return state.refersTo(root) ? state.messages.get(path) : null;
     }
 
     /** Notes that a node was read at a path of a state. */
-    void wasRead(Node root, String path, Node node) {
+    public void wasRead(Node root, String path, Node node) {
         State state = indexed;
         if (state.refersTo(root)) {
             long bytes = ENTRY_BYTES + path.length() + (long) PARSED_FACTOR * node.ownBytes();

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Check that a pattern can match at least one path that the schema allows. It tells patterns that match nothing yet
  * from those that never will. For one search.
  */
-final class PatternCheck {
+public final class PatternCheck {
 
     /** The end of the error for an unknown field that may be the rest of the key before it. */
-    static final String SLASH_HINT = "; if a key contains /, write it as %2F";
+    public static final String SLASH_HINT = "; if a key contains /, write it as %2F";
 
     private static final int NAMES_SHOWN_MAX = 20;
 
@@ -38,7 +38,7 @@ final class PatternCheck {
     private final Set<State> visited = new HashSet<>();
     private final Deque<State> open = new ArrayDeque<>();
 
-    PatternCheck(PathPattern pattern) {
+    public PatternCheck(PathPattern pattern) {
         this.pattern = pattern;
     }
 
@@ -47,7 +47,7 @@ final class PatternCheck {
      *
      * @throws NodeNotFoundException if it can match neither a node nor a container without keys, which changes as a whole; with the names that are near
      */
-    List<Descriptor> types(NodeType root) {
+    public List<Descriptor> types(NodeType root) {
         Set<Descriptor> types = new LinkedHashSet<>();
         boolean canMatch = false;
         visit(new State(root, null, pattern.start()));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A path resolved by the schema: steps, each to a single child or to a child of a container, and possibly a container
  * at the end. It does not say whether the nodes exist. Immutable.
  */
-final class ResolvedPath {
+public final class ResolvedPath {
 
     private final ConfigPath path;
     private final NodeType from;
@@ -46,7 +46,7 @@ final class ResolvedPath {
      * @throws NodeNotFoundException if a field is not one of the type's children
      * @throws InvalidPathException if a key has the wrong shape
      */
-    static ResolvedPath of(NodeType root, ConfigPath path) {
+    public static ResolvedPath of(NodeType root, ConfigPath path) {
         List<String> segments = path.segments();
         int count = segments.size();
         ChildField[] fields = new ChildField[count];
@@ -74,7 +74,7 @@ final class ResolvedPath {
     }
 
     /** Parses the key of a child; throws InvalidPathException if no child of the field can have it. */
-    static Key key(ChildField field, String segment, ConfigPath path) {
+    public static Key key(ChildField field, String segment, ConfigPath path) {
         Key key = field.key().parse(segment);
         if (key == null) {
             throw new InvalidPathException(
@@ -98,12 +98,12 @@ final class ResolvedPath {
         return new NodeNotFoundException(path.toString(), type.fullName() + " " + plain + "; " + known + hint);
     }
 
-    ConfigPath path() {
+    public ConfigPath path() {
         return path;
     }
 
     /** Returns the path with its keys in the tree's own spelling. */
-    ConfigPath spelled() {
+    public ConfigPath spelled() {
         ConfigPath spelled = ConfigPath.ROOT;
         for (int step = 0; step < length; step++) {
             Key key = keys[step];
@@ -114,8 +114,7 @@ final class ResolvedPath {
     }
 
     /** Returns the first container without keys to whose child a step leads; null if there is none. */
-    @Nullable
-    ResolvedPath outermostList() {
+    public @Nullable ResolvedPath outermostList() {
         for (int step = 0; step < length; step++) {
             if (fields[step].form() == ChildField.Form.LISTED) {
                 return containerAt(step);
@@ -125,39 +124,37 @@ final class ResolvedPath {
     }
 
     /** Returns the container to whose child a step leads. */
-    ResolvedPath containerAt(int step) {
+    public ResolvedPath containerAt(int step) {
         ConfigPath owner = new ResolvedPath(path, from, fields, keys, step, null).spelled();
         return new ResolvedPath(owner.field(fields[step].name()), from, fields, keys, step, fields[step]);
     }
 
     /** Returns the number of steps to the node, or to the owner of the container. */
-    int length() {
+    public int length() {
         return length;
     }
 
-    ChildField field(int step) {
+    public ChildField field(int step) {
         return fields[step];
     }
 
     /** Returns the key of the child that a step leads to, or null for a single child. */
-    @Nullable
-    Key key(int step) {
+    public @Nullable Key key(int step) {
         return keys[step];
     }
 
     /** Returns the container at the end, or null if the path names a node. */
-    @Nullable
-    ChildField container() {
+    public @Nullable ChildField container() {
         return container;
     }
 
     /** Returns the type of the node, or of the owner of the container. */
-    NodeType type() {
+    public NodeType type() {
         return length == 0 ? from : fields[length - 1].type();
     }
 
     /** Returns this path, or throws if it names a container. */
-    ResolvedPath toNode() {
+    public ResolvedPath toNode() {
         if (container != null) {
             throw new TypeMismatchException(
                     path.toString(),
@@ -167,7 +164,7 @@ final class ResolvedPath {
     }
 
     /** Returns the container at the end, or throws if the path names a node. */
-    ChildField toContainer() {
+    public ChildField toContainer() {
         if (container == null) {
             boolean child = length > 0 && keys[length - 1] != null;
             throw new NotAContainerException(
@@ -182,7 +179,7 @@ final class ResolvedPath {
     }
 
     /** Returns this path, or throws if it does not name a child of a container. */
-    ResolvedPath toChild() {
+    public ResolvedPath toChild() {
         toNode();
         if (length == 0 || keys[length - 1] == null) {
             throw new NotAContainerException(
@@ -198,7 +195,7 @@ final class ResolvedPath {
     /**
      * Returns the node, or the owner of the container. An unset single child on the way counts as its default instance.
      */
-    Node locate(TreeContext context, Node root) {
+    public Node locate(TreeContext context, Node root) {
         Node node = root;
         for (int step = 0; step < length; step++) {
             node = next(context, node, step);
@@ -210,8 +207,7 @@ final class ResolvedPath {
     }
 
     /** Does the same as {@link #locate}, but returns null if a child of a container does not exist. */
-    @Nullable
-    Node findOrDefault(TreeContext context, Node root) {
+    public @Nullable Node findOrDefault(TreeContext context, Node root) {
         Node node = root;
         for (int step = 0; step < length && node != null; step++) {
             node = next(context, node, step);
@@ -227,8 +223,7 @@ final class ResolvedPath {
     }
 
     /** Returns the node, or the owner of the container; null if it does not exist or is unset. */
-    @Nullable
-    Node find(Node root) {
+    public @Nullable Node find(Node root) {
         Node node = root;
         for (int step = 0; step < length && node != null; step++) {
             node = child(node, fields[step], keys[step]);
@@ -237,8 +232,7 @@ final class ResolvedPath {
     }
 
     /** Returns the read hooks of the node, or of the children of the container; null if there are none. */
-    @Nullable
-    ReadHooks readHooks(@Nullable ReadHooks root) {
+    public @Nullable ReadHooks readHooks(@Nullable ReadHooks root) {
         ReadHooks readHooks = root;
         for (int step = 0; step < length && readHooks != null; step++) {
             Key key = keys[step];
@@ -249,13 +243,12 @@ final class ResolvedPath {
     }
 
     /** Returns the field that contains the node, or null for the root. */
-    @Nullable
-    ChildField child() {
+    public @Nullable ChildField child() {
         return length == 0 ? null : fields[length - 1];
     }
 
     /** Returns how many children come before this one in its hashed container. */
-    long rank(TreeContext context, Node root) {
+    public long rank(TreeContext context, Node root) {
         Key key = toChild().keys[length - 1];
         Node owner = new ResolvedPath(path, from, fields, keys, length - 1, null).locate(context, root);
         return key == null
@@ -272,12 +265,12 @@ final class ResolvedPath {
     }
 
     /** Creates the exception for a missing node: the one that step {@code step} leads to. */
-    NodeNotFoundException absent(int step) {
+    public NodeNotFoundException absent(int step) {
         return absent(step, "");
     }
 
     /** Creates the exception for a missing node, with a remedy at the end if that node is above the path. */
-    NodeNotFoundException absent(int step, String remedy) {
+    public NodeNotFoundException absent(int step, String remedy) {
         int segments = 0;
         for (int i = 0; i <= step; i++) {
             segments += keys[i] == null ? 1 : 2;

@@ -73,7 +73,7 @@ public final class TreeContext {
     }
 
     /** Makes edits from now on respect a schema that a commit links. */
-    void keepTo(BlobId schema) {
+    public void keepTo(BlobId schema) {
         if (schemas == null || known.contains(schema)) {
             return;
         }
@@ -113,7 +113,7 @@ public final class TreeContext {
         return pathIndex;
     }
 
-    ContainerIds containerIds() {
+    public ContainerIds containerIds() {
         return containerIds;
     }
 
@@ -121,13 +121,13 @@ public final class TreeContext {
         return rules;
     }
 
-    NodeCodec codec(NodeType type) {
+    public NodeCodec codec(NodeType type) {
         NodeCodec known = codecs.get(type);
         return known != null ? known : codecs.computeIfAbsent(type, absent -> new NodeCodec(this, absent));
     }
 
     /** Returns the empty container of a field. */
-    Container empty(ChildField field) {
+    public Container empty(ChildField field) {
         return Container.empty(codec(field.type()).maps());
     }
 

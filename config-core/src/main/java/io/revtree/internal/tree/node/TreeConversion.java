@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * Gives hashed nodes the types of another schema. Their bytes stay, and so do their ids. Nodes of two schemas are never
  * mixed in one tree, because each node decodes its children with its own schema.
  */
-final class TreeConversion {
+public final class TreeConversion {
 
     private TreeConversion() {}
 
     /** Converts a node whose children are all in the store. It decodes this node alone. */
-    static Node stored(Node node, NodeCodec codec) {
+    public static Node stored(Node node, NodeCodec codec) {
         byte[] inside = node.insideBody();
         return inside != null ? NodeBody.inside(codec, inside) : codec.decode(node.object());
     }
@@ -27,7 +27,7 @@ final class TreeConversion {
      *
      * @param base the node at the same place in a tree of the same schema that is in the store; null if there is none
      */
-    static Node edited(Node node, @Nullable Node base, NodeCodec codec) {
+    public static Node edited(Node node, @Nullable Node base, NodeCodec codec) {
         if (base != null && node.isSameAs(base)) {
             return stored(base, codec);
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The projection of a container of which a set has only a part. Children are projected while they are read. If the
  * patterns name their keys, no other child is read. Unlike other containers in a node, this one can be empty. Immutable.
  */
-final class VisibleChildren extends Container {
+public final class VisibleChildren extends Container {
 
     private final Container source;
     private final Container empty;
@@ -34,7 +34,7 @@ final class VisibleChildren extends Container {
         private volatile SoftReference<@Nullable Entry> entry = new SoftReference<>(null);
     }
 
-    VisibleChildren(Container source, Container empty, ChildField field, SetState state) {
+    public VisibleChildren(Container source, Container empty, ChildField field, SetState state) {
         super(empty);
         this.source = source;
         this.empty = empty;
@@ -58,7 +58,7 @@ final class VisibleChildren extends Container {
     }
 
     @Override
-    Iterator<MapEntry<Node>> entriesFrom(Key first) {
+    public Iterator<MapEntry<Node>> entriesFrom(Key first) {
         NavigableSet<Key> keys = state.onlyKeys();
         return keys == null ? visible(source.entriesFrom(first)) : named(keys.tailSet(first, true));
     }
@@ -112,7 +112,7 @@ final class VisibleChildren extends Container {
     }
 
     @Override
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return !entries(null).hasNext();
     }
 
@@ -144,7 +144,7 @@ final class VisibleChildren extends Container {
     }
 
     @Override
-    Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
+    public Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
         return hash().edited(key, child, growth, owner);
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of nodes that are left if only a {@link NodeSet} is visible. */
-final class VisibleNodes {
+public final class VisibleNodes {
 
     private VisibleNodes() {}
 
@@ -30,7 +30,7 @@ final class VisibleNodes {
     }
 
     /** Returns a node with its visible children, and with its key alone unless it is visible itself. */
-    static Node cut(Node node, @Nullable ChildField of, SetState state) {
+    public static Node cut(Node node, @Nullable ChildField of, SetState state) {
         List<Child> children = new ArrayList<>();
         for (Child child : node.childArray()) {
             if (child instanceof Child.Single single) {
@@ -54,7 +54,7 @@ final class VisibleNodes {
     }
 
     /** Returns the own fields of a node that are its key. */
-    static byte[] key(Node node, @Nullable ChildField of) {
+    public static byte[] key(Node node, @Nullable ChildField of) {
         Message.Builder key = node.type().defaultInstance().newBuilderForType();
         for (String name : of == null ? List.<String>of() : of.key().fieldNames()) {
             var field = node.type().descriptor().findFieldByName(name);
