@@ -3,7 +3,7 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.check.hooks.Hooks;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -18,7 +18,7 @@ import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import io.revtree.internal.upkeep.gc.Housekeeping;
 import io.revtree.internal.upkeep.verify.Verifier;

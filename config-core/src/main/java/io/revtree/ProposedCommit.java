@@ -3,8 +3,8 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.SchemaPair;
-import io.revtree.internal.tree.node.PathPattern;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.ArrayList;
 import java.util.List;
 

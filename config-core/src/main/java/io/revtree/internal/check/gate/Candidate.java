@@ -1,7 +1,7 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.Violation;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.ChangeId;
+import io.revtree.internal.tree.diff.NodeChange;
+import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.NodeChange;
-import io.revtree.internal.tree.node.Tree;
-import io.revtree.internal.tree.node.TreeDiff;
 import io.revtree.internal.tree.object.Envelope;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

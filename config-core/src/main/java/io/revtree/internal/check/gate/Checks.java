@@ -3,7 +3,7 @@ package io.revtree.internal.check.gate;
 import io.revtree.RejectedChangeException;
 import io.revtree.internal.check.hooks.Hooks;
 import io.revtree.internal.check.hooks.TimeLimit;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.time.Duration;
 import java.util.List;

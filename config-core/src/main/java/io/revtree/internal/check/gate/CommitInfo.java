@@ -5,7 +5,7 @@ import io.revtree.LimitExceededException;
 import io.revtree.TransactionId;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.tree.node.Guard;
+import io.revtree.internal.tree.diff.Guard;
 import io.revtree.status.Deadline;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

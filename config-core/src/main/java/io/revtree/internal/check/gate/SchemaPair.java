@@ -1,9 +1,9 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.SchemaChange;
-import io.revtree.internal.proto.schema.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.Moves;
 import io.revtree.store.BlobId;
 import java.util.Comparator;

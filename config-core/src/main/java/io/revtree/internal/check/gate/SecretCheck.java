@@ -10,7 +10,7 @@ import io.revtree.internal.check.secrets.SecretValue.State;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.check.secrets.UnquotedSecrets;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.spi.NodeRules;

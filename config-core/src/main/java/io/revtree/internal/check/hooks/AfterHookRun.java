@@ -1,7 +1,7 @@
 package io.revtree.internal.check.hooks;
 
 import io.revtree.Commit;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.revtree.internal.check.hooks;
 
 import io.revtree.TransactionId;
 import io.revtree.internal.tree.node.FieldFilter;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**

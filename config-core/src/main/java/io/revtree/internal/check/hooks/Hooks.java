@@ -11,7 +11,7 @@ import io.revtree.Registration;
 import io.revtree.RejectedChangeException;
 import io.revtree.TransactionId;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.StoreException;
 import io.revtree.store.UnknownOutcomeException;

@@ -1,7 +1,7 @@
 package io.revtree.internal.check.hooks;
 
 import io.revtree.Commit;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 
 /**
  * A stored commit with the trees before and after it, as input for after hooks.

@@ -2,7 +2,7 @@ package io.revtree.internal.check.hooks;
 
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
-import io.revtree.internal.tree.node.NodeChange;
+import io.revtree.internal.tree.diff.NodeChange;
 import org.jspecify.annotations.Nullable;
 
 /** A change as hooks see it. Its {@link ConfigChange} is built when the first hook asks for it. For one thread. */

@@ -2,10 +2,10 @@ package io.revtree.internal.check.hooks;
 
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.node.Child;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.NodeChange;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

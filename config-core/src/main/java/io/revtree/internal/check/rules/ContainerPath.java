@@ -1,8 +1,8 @@
 package io.revtree.internal.check.rules;
 
 import io.revtree.InvalidPathException;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.revtree.internal.check.rules;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.internal.proto.value.ValueTypes;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.util.collection.SipHash;

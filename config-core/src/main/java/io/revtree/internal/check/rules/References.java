@@ -2,13 +2,13 @@ package io.revtree.internal.check.rules;
 
 import io.revtree.ConfigPath;
 import io.revtree.Reference;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.LazyStreams;
 import io.revtree.internal.tree.walk.MarkedFields;

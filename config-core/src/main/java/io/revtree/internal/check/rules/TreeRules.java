@@ -2,11 +2,11 @@ package io.revtree.internal.check.rules;
 
 import io.revtree.InvalidSchemaException;
 import io.revtree.Violation;
-import io.revtree.internal.proto.schema.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ValueTypes;
-import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.NodeWalk;

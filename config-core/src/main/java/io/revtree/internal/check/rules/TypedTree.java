@@ -1,6 +1,6 @@
 package io.revtree.internal.check.rules;
 
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 
 /**
  * A hashed tree with the types of its rules.

@@ -3,7 +3,7 @@ package io.revtree.internal.check.rules;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.LazyStreams;
 import io.revtree.internal.tree.walk.MarkedFields;

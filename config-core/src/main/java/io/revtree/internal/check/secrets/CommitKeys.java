@@ -1,7 +1,7 @@
 package io.revtree.internal.check.secrets;
 
 import io.revtree.Keyring;
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.tree.walk.LazyPath;

@@ -6,7 +6,7 @@ import io.revtree.FieldPath;
 import io.revtree.SealedText;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.FieldFilter;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.spi.NodeRules;

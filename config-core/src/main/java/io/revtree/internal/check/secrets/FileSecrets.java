@@ -2,7 +2,7 @@ package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
 import io.revtree.SecretException;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
-import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.object.Envelope;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.revtree.internal.check.secrets;
 
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.List;

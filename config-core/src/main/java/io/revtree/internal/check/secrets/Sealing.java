@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.revtree.Keyring;
 import io.revtree.SealedText;
 import io.revtree.Violation;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.NodeRules;
 import java.util.ArrayList;

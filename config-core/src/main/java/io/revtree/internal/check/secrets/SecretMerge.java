@@ -8,7 +8,7 @@ import io.revtree.SealedText;
 import io.revtree.internal.tree.merge.MergeSettings;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.merge.ThreeWayMerge.Merged;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.ArrayList;

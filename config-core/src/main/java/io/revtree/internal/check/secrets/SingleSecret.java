@@ -16,7 +16,7 @@ import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.Base64;
 import java.util.List;

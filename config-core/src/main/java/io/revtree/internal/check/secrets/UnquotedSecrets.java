@@ -1,7 +1,7 @@
 package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.ArrayList;

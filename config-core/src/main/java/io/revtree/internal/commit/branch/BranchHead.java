@@ -3,7 +3,7 @@ package io.revtree.internal.commit.branch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.SkipChain;
 import io.revtree.internal.commit.refs.HeadRef;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.MergeBases;
 import io.revtree.internal.commit.graph.PruneRetry;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.function.Function;

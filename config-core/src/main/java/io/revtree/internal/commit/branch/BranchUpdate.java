@@ -2,7 +2,7 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.internal.check.gate.Findings;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.Objects;
 import java.util.function.Function;

@@ -8,7 +8,7 @@ import io.revtree.internal.check.hooks.Hooks;
 import io.revtree.internal.check.hooks.SeenChanges;
 import io.revtree.internal.check.secrets.EditSealer;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

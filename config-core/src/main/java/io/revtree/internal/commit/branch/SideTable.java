@@ -1,11 +1,11 @@
 package io.revtree.internal.commit.branch;
 
 import com.google.protobuf.Message;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.Difference;
 import io.revtree.internal.tree.prolly.MapEntry;
 import io.revtree.internal.tree.walk.LazyStreams;

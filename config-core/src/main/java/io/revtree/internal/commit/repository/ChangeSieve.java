@@ -2,8 +2,8 @@ package io.revtree.internal.commit.repository;
 
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
-import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.path.Tree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

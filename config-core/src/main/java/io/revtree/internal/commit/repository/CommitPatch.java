@@ -5,8 +5,8 @@ import io.revtree.MergeChoice;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.check.secrets.SecretMerge;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.tree.node.HiddenChildren;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.HiddenChildren;
+import io.revtree.internal.tree.path.Tree;
 import java.util.List;
 import java.util.function.Function;
 

@@ -6,7 +6,7 @@ import io.revtree.internal.check.secrets.Resealing;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package io.revtree.internal.commit.repository;
 
-import static io.revtree.internal.proto.schema.CombinedSchemas.withAnyTypesOf;
-import static io.revtree.internal.proto.schema.CombinedSchemas.withMergedOptions;
-import static io.revtree.internal.proto.schema.CombinedSchemas.withOptionsOf;
-import static io.revtree.internal.proto.schema.CombinedSchemas.withSecretHoldersOf;
+import static io.revtree.internal.proto.evolution.CombinedSchemas.withAnyTypesOf;
+import static io.revtree.internal.proto.evolution.CombinedSchemas.withMergedOptions;
+import static io.revtree.internal.proto.evolution.CombinedSchemas.withOptionsOf;
+import static io.revtree.internal.proto.evolution.CombinedSchemas.withSecretHoldersOf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.check.gate.SchemaPair;
-import io.revtree.internal.proto.schema.CombinedSchemas;
+import io.revtree.internal.proto.evolution.CombinedSchemas;
+import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.SchemaBody;
-import io.revtree.internal.proto.schema.SchemaEvolution;
-import io.revtree.internal.proto.schema.SecretComparison;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;

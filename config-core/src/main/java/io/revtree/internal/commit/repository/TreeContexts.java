@@ -1,7 +1,7 @@
 package io.revtree.internal.commit.repository;
 
+import io.revtree.internal.proto.evolution.TypeNames;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.proto.schema.TypeNames;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.store.BlobId;
 import java.util.Collections;

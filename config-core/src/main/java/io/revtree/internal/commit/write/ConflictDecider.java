@@ -9,7 +9,7 @@ import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.CommitAttempt;
 import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -85,7 +85,7 @@ public final class HistoryIndex implements CommitFollower {
          * Begins a search.
          *
          * @param from a commit that {@link #canBeginAt} allows
-         * @param hashes the result of {@link io.revtree.internal.tree.node.ChangedPathHashes#affecting}
+         * @param hashes the result of {@link io.revtree.internal.tree.diff.ChangedPathHashes#affecting}
          */
         public IndexSearch search(CommitObject from, int[] hashes) {
             if (index == null) {

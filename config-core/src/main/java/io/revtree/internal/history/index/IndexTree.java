@@ -2,11 +2,11 @@ package io.revtree.internal.history.index;
 
 import io.revtree.ConfigPath;
 import io.revtree.index.IndexProtos;
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.tree.node.Child;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package io.revtree.internal.history.index;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.Draft;
-import io.revtree.internal.tree.node.ChangedPathHashes;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.Map;

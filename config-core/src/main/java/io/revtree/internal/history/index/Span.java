@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.revtree.CorruptObjectException;
 import io.revtree.index.IndexProtos;
-import io.revtree.internal.tree.node.ChangedPathHashes;
+import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.store.BlobId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -44,7 +44,7 @@ final class Candidates {
     /** Set once the index has named a commit that is gone. The walk finds out whether that is a prune or damage. */
     private boolean isIndexOutdated;
 
-    /** @param hashes the result of {@link io.revtree.internal.tree.node.ChangedPathHashes#affecting} */
+    /** @param hashes the result of {@link io.revtree.internal.tree.diff.ChangedPathHashes#affecting} */
     Candidates(Repository repository, HistoryIndex.Reader index, CommitObject newest, int[] hashes) {
         this.repository = repository;
         this.index = index;

@@ -11,7 +11,7 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.tree.node.NodeSet;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

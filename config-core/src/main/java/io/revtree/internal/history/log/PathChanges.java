@@ -3,7 +3,7 @@ package io.revtree.internal.history.log;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.Candidates.Candidate;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;

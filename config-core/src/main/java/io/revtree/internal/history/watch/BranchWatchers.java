@@ -5,7 +5,7 @@ import io.revtree.Registration;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;

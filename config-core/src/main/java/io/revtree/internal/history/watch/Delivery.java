@@ -10,7 +10,7 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.store.BlobId;
 import java.util.ArrayDeque;

@@ -4,7 +4,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.revtree.internal.history.watch;
 
 import io.revtree.Registration;
-import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.store.BlobId;
 import java.util.function.Consumer;

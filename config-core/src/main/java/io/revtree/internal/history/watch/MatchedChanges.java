@@ -1,7 +1,7 @@
 package io.revtree.internal.history.watch;
 
 import io.revtree.ConfigChange;
-import io.revtree.internal.tree.node.NodeChange;
+import io.revtree.internal.tree.diff.NodeChange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.revtree.internal.history.watch;
 
 import io.revtree.Commit;
 import io.revtree.ConfigObserver;
-import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.pattern.PathPattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,6 @@
 package io.revtree.internal.history.watch;
 
-import io.revtree.internal.tree.node.PathPattern;
+import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -2,6 +2,8 @@ package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.internal.proto.key.Key;
+import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.wire.Canonical;
 import java.util.List;
 import java.util.function.Function;

@@ -5,6 +5,8 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.StructProto;
 import io.revtree.MergePolicy;
+import io.revtree.internal.proto.descriptor.Annotations;
+import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.wire.DeepTypes;
 import io.revtree.internal.proto.wire.FieldRole;
 import io.revtree.internal.proto.wire.MessageShape;

@@ -2,6 +2,8 @@ package io.revtree.internal.proto.schema;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.UnreadableTreeException;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.proto.wire.ByteWriter;
 import java.util.ArrayList;

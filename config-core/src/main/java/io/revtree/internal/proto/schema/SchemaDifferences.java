@@ -1,6 +1,7 @@
 package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.wire.FieldRole;
 import java.util.ArrayList;
 import java.util.HashSet;

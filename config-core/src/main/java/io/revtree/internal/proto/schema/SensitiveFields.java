@@ -2,7 +2,12 @@ package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.internal.proto.schema.OwnerOptions.Slot;
+import io.revtree.internal.proto.descriptor.Annotations;
+import io.revtree.internal.proto.option.OwnerOption;
+import io.revtree.internal.proto.option.OwnerOptions;
+import io.revtree.internal.proto.option.OwnerOptions.Slot;
+import io.revtree.internal.proto.option.SchemaTypes;
+import io.revtree.internal.proto.option.SecretMarks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.merge;
 
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.prolly.Difference;

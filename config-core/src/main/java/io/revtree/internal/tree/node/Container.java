@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.node;
 
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.tree.prolly.ChunkLoader;
 import io.revtree.internal.tree.prolly.Difference;
 import io.revtree.internal.tree.prolly.MapCursor;

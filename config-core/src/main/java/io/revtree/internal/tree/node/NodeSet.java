@@ -2,6 +2,9 @@ package io.revtree.internal.tree.node;
 
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.pattern.PathPattern;
+import io.revtree.internal.tree.pattern.PatternState;
+import io.revtree.internal.tree.pattern.PatternTrie;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;

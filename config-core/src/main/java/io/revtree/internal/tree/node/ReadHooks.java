@@ -2,8 +2,8 @@ package io.revtree.internal.tree.node;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,11 @@
 package io.revtree.internal.tree.node;
 
 import io.revtree.ConfigPath;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.pattern.PathPattern;
+import io.revtree.internal.tree.pattern.PatternState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,9 +2,9 @@ package io.revtree.internal.tree.node;
 
 import io.revtree.ConfigException;
 import io.revtree.CorruptObjectException;
+import io.revtree.internal.proto.key.Key;
+import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
-import io.revtree.internal.proto.schema.KeyShape;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.proto.wire.Texts;

@@ -1,8 +1,8 @@
 package io.revtree.internal.tree.node;
 
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.prolly.Difference;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.revtree.internal.tree.node;
 
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.prolly.Difference;
 import io.revtree.internal.tree.prolly.MapEntry;
 import io.revtree.internal.tree.prolly.ProllyMap;

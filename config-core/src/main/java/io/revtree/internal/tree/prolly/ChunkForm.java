@@ -1,7 +1,7 @@
 package io.revtree.internal.tree.prolly;
 
 import io.revtree.CorruptObjectException;
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.store.BlobId;

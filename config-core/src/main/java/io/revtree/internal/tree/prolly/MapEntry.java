@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.prolly;
 
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import org.jspecify.annotations.Nullable;
 
 /**

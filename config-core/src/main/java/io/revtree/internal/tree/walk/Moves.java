@@ -2,12 +2,12 @@ package io.revtree.internal.tree.walk;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.Difference;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.Difference;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.revtree.internal.upkeep.verify;
 
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.ObjectKind;

@@ -1,8 +1,8 @@
 package io.revtree.internal.upkeep.verify;
 
 import io.revtree.CorruptObjectException;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.node.StoredNode;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.prolly.ChunkForm;

@@ -2,8 +2,8 @@ package io.revtree.internal.upkeep.verify;
 
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import org.jspecify.annotations.Nullable;
 
 /**

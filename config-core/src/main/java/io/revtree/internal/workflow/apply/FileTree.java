@@ -6,7 +6,7 @@ import io.revtree.FaultKind;
 import io.revtree.FolderException;
 import io.revtree.folder.Folder;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.collection.EditOwner;
 import io.revtree.internal.workflow.apply.Coverage.Position;
 import io.revtree.internal.workflow.apply.Coverage.Step;

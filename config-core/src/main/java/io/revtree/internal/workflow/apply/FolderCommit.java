@@ -36,7 +36,7 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.write.BranchWriter;
 import io.revtree.internal.commit.write.ConflictDecider;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;

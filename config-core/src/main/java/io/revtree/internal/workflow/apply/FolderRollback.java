@@ -5,7 +5,7 @@ import io.revtree.apply.FolderProtos.Content;
 import io.revtree.apply.FolderProtos.Undo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.apply.Contents.Snapshot;
 import java.util.List;
 import java.util.Objects;

@@ -2,16 +2,16 @@ package io.revtree.internal.workflow.apply;
 
 import io.revtree.NodeNotFoundException;
 import io.revtree.folder.ApplyOptions;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.proto.wire.DeepContent;
 import io.revtree.internal.proto.wire.Fields;
 import io.revtree.internal.tree.node.Child;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.Difference;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;

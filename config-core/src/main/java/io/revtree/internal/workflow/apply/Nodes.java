@@ -1,7 +1,7 @@
 package io.revtree.internal.workflow.apply;
 
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.TreeContext;

@@ -12,7 +12,7 @@ import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.revtree.internal.workflow.ledger;
 import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.ChangedFields;
+import io.revtree.internal.tree.diff.ChangedFields;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;

@@ -5,7 +5,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;

@@ -1,8 +1,8 @@
 package io.revtree.internal.workflow.ledger;
 
 import io.revtree.ChangeKind;
-import io.revtree.internal.tree.node.DiffScope;
-import io.revtree.internal.tree.node.NodeChange;
+import io.revtree.internal.tree.diff.DiffScope;
+import io.revtree.internal.tree.diff.NodeChange;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

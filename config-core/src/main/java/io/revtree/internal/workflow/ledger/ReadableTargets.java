@@ -2,10 +2,10 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.tree.node.DiffScope;
+import io.revtree.internal.tree.diff.DiffScope;
+import io.revtree.internal.tree.diff.PatternScope;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.PatternScope;
-import io.revtree.internal.tree.node.Tree;
+import io.revtree.internal.tree.path.Tree;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

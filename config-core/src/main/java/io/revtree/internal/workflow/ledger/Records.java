@@ -2,8 +2,8 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.node.Tree;
 import io.revtree.internal.tree.object.Envelope;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.PendingOrBuilder;

@@ -8,7 +8,7 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.internal.check.secrets.CopySealer;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.DetachedNode;
+import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;

@@ -1,8 +1,8 @@
 package io.revtree.internal.workflow.ledger;
 
 import io.revtree.ConfigPath;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.Key;
 import io.revtree.internal.proto.schema.NodeType;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;

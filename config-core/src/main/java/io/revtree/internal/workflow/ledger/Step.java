@@ -1,7 +1,7 @@
 package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.ByteString;
-import io.revtree.internal.tree.node.TreeDiff;
+import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import java.util.HashSet;

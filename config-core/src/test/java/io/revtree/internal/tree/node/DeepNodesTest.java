@@ -7,6 +7,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.sample.Region;
 import io.revtree.store.BlobId;
 import java.util.List;

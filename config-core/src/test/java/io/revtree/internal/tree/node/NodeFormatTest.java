@@ -12,6 +12,7 @@ import io.revtree.internal.tree.object.GoldenFile;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;

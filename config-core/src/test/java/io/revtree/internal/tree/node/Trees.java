@@ -8,6 +8,7 @@ import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CorruptObjectException;
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.GoldenFile;
 import io.revtree.internal.tree.object.ObjectKind;

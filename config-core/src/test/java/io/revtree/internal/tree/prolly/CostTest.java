@@ -3,7 +3,7 @@ package io.revtree.internal.tree.prolly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Rounds;
-import io.revtree.internal.proto.schema.Key;
+import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;

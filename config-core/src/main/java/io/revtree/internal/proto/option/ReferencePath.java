@@ -1,0 +1,127 @@
+package io.revtree.internal.proto.option;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The path in a {@code refers_to}: absolute, or relative to the node with any {@code ..} at its start. */
+final class ReferencePath {
+
+    private static final String UP = "..";
+
+    private final SchemaTypes types;
+    private final List<FieldDescriptor> childFields;
+
+    /** Creates the resolver of paths in trees with these types. */
+    ReferencePath(SchemaTypes types) {
+        this.types = types;
+        this.childFields = types.childFields();
+    }
+
+    /** Returns why a text is not such a path, with the remedy; null if it is one. */
+    static @Nullable String problem(String path) {
+        boolean isAbsolute = path.startsWith("/");
+        List<String> down = segments(path).stream()
+                .dropWhile(segment -> !isAbsolute && segment.equals(UP))
+                .toList();
+        String fault = down.contains("*") || down.contains("**")
+                ? "has a wildcard"
+                : down.contains("") || down.contains(".") || down.contains(UP)
+                        ? "is not the path of a container"
+                        : null;
+        return fault == null
+                ? null
+                : "its refers_to %s %s; name one container, like /profiles or ../../vlans".formatted(path, fault);
+    }
+
+    /**
+     * Returns a path with the names that its fields have in another version of the types. It stays as it is if it leads
+     * nowhere, or to several containers whose new paths differ.
+     *
+     * @param field the field that refers to the path
+     * @param to returns the counterpart of a field in that version
+     */
+    String renamed(String path, FieldDescriptor field, UnaryOperator<@Nullable GenericDescriptor> to) {
+        boolean isAbsolute = path.startsWith("/");
+        List<String> segments = segments(path);
+        int ups = (int) segments.stream().takeWhile(UP::equals).count();
+        // A place in the tree is the type of a node, or the field of a container.
+        Set<GenericDescriptor> places = isAbsolute ? Set.of(types.root()) : holders(field.getContainingType());
+        for (int i = 0; i < ups; i++) {
+            places = places.stream().flatMap(this::parents).collect(Collectors.toSet());
+        }
+        Set<String> paths = places.stream()
+                .map(start -> renamed(start, segments, ups, to))
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        return paths.size() == 1 ? (isAbsolute ? "/" : "") + paths.iterator().next() : path;
+    }
+
+    private @Nullable String renamed(
+            GenericDescriptor start, List<String> segments, int from, UnaryOperator<@Nullable GenericDescriptor> to) {
+        List<String> renamed = new ArrayList<>(segments);
+        GenericDescriptor place = start;
+        for (int i = from; i < segments.size(); i++) {
+            if (place instanceof FieldDescriptor container) {
+                place = container.getMessageType();
+                continue;
+            }
+            FieldDescriptor child = ((Descriptor) place).findFieldByName(segments.get(i));
+            GenericDescriptor there = child != null && types.isChild(child) ? to.apply(child) : null;
+            if (child == null || there == null) {
+                return null;
+            }
+            renamed.set(i, there.getName());
+            place = child.isRepeated() ? child : child.getMessageType();
+        }
+        return String.join("/", renamed);
+    }
+
+    /** Returns the types of the nodes whose own fields can hold a message; all of them if only an Any can. */
+    private Set<GenericDescriptor> holders(Descriptor message) {
+        Set<Descriptor> nodes = new HashSet<>(Set.of(types.root()));
+        childFields.forEach(child -> nodes.add(child.getMessageType()));
+        Set<GenericDescriptor> holders =
+                nodes.stream().filter(node -> holds(node, message)).collect(Collectors.toSet());
+        return holders.isEmpty() ? Set.copyOf(nodes) : holders;
+    }
+
+    private boolean holds(Descriptor node, Descriptor message) {
+        Set<Descriptor> seen = new HashSet<>(Set.of(node));
+        Deque<Descriptor> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            Descriptor type = open.remove();
+            for (FieldDescriptor field : type.getFields()) {
+                boolean isOwn = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && !(type == node && types.isChild(field));
+                if (isOwn && seen.add(field.getMessageType())) {
+                    open.add(field.getMessageType());
+                }
+            }
+        }
+        return seen.contains(message);
+    }
+
+    private Stream<GenericDescriptor> parents(GenericDescriptor place) {
+        return place instanceof FieldDescriptor container
+                ? Stream.of(container.getContainingType())
+                : childFields.stream()
+                        .filter(child -> child.getMessageType() == place)
+                        .map(child -> child.isRepeated() ? child : child.getContainingType());
+    }
+
+    private static List<String> segments(String path) {
+        return List.of(path.substring(path.startsWith("/") ? 1 : 0).split("/", -1));
+    }
+}

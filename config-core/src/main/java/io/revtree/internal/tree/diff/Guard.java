@@ -1,0 +1,49 @@
+package io.revtree.internal.tree.diff;
+
+import io.revtree.ConfigPath;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.path.Tree;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The guard of one commit: it judges the author's change before hooks and checks see it. For one thread at a time.
+ *
+ * @param visible the nodes that the author sees
+ * @param note words for the first line of the commit's message; may be empty
+ * @param upstream returns the branch whose changes a merge may bring unjudged; null for none
+ * @param ofHooks the places that before hooks have changed in a transaction, which are not held against the author
+ */
+public record Guard(
+        NodeSet visible, Judge judge, String note, Supplier<@Nullable String> upstream, Set<ConfigPath> ofHooks) {
+
+    /** The function that refuses a change by an exception. */
+    public interface Judge {
+
+        /** Judges the change between two hashed trees of one context, without some places. */
+        void judge(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped);
+    }
+
+    /** Returns this guard for another commit. */
+    public Guard anew() {
+        return new Guard(visible, judge, note, upstream, new HashSet<>());
+    }
+
+    /** Judges the whole change of a commit. */
+    public void judgeCommit(Tree before, Tree after, boolean changesSchema) {
+        judge.judge(before, after, changesSchema, ofHooks::contains);
+    }
+
+    /** Judges one edit of a transaction, which before hooks are about to see. */
+    public void judgeEdit(Tree before, Tree after) {
+        judge.judge(before, after, false, path -> false);
+    }
+
+    /** Notes what before hooks have made of an edit. */
+    public void noteHooks(Tree before, Tree after) {
+        TreeDiff.between(before, after, change -> ofHooks.add(change.path()));
+    }
+}
