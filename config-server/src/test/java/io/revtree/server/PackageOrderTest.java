@@ -27,7 +27,6 @@ class PackageOrderTest {
             SERVER + ".oidc",
             SERVER + ".schema",
             SERVER + ".message",
-            SERVER + ".proposal",
             SERVER + ".resource",
             SERVER + ".page",
             SERVER + ".grpc",

@@ -1,8 +1,12 @@
 package io.revtree.service;
 
+import static io.revtree.service.bind.Adapter.OMIT_EMPTY;
+import static io.revtree.service.bind.Adapter.SORTED;
+
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.SchemaChange;
+import io.revtree.service.bind.Bind;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +18,11 @@ import java.util.Map;
  * @param schema all changes of the schema
  * @param moves the new path by the old path of each node that gets another key; only dry runs and reviews have them
  */
-public record FirstChanges(List<ConfigChange> shown, int count, List<SchemaChange> schema, Map<String, String> moves) {
+public record FirstChanges(
+        @Bind(name = "changes", after = "change_count") List<ConfigChange> shown,
+        @Bind(name = "change_count", after = "moves") int count,
+        @Bind(value = OMIT_EMPTY, name = "schema_changes") List<SchemaChange> schema,
+        @Bind({OMIT_EMPTY, SORTED}) Map<String, String> moves) {
 
     /** No changes. */
     public static final FirstChanges NONE = of(List.of(), 0);

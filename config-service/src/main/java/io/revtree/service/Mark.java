@@ -1,5 +1,8 @@
 package io.revtree.service;
 
+import static io.revtree.service.bind.Adapter.INLINE;
+
+import io.revtree.service.bind.Bind;
 import io.revtree.status.TargetStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,7 @@ public record Mark(
         int failing,
         int drifted,
         boolean isExact,
-        @Nullable Target target) {
+        @Bind(INLINE) @Nullable Target target) {
 
     /**
      * The target of a mark.
@@ -29,5 +32,7 @@ public record Mark(
      * @param error the error of its last call, or the description of drift; null for none
      */
     public record Target(
-            String path, TargetStatus.State state, @Nullable String error) {}
+            @Bind(name = "target") String path,
+            TargetStatus.State state,
+            @Nullable String error) {}
 }

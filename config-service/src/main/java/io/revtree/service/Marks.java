@@ -95,8 +95,7 @@ public final class Marks {
             Reconcilers reconcilers, ReconcilerStatus status, ConfigPath below, int limit) {
         return status.hasArrived()
                 ? new Page<>(List.of(), null)
-                : ReconcilerReads.page(
-                        reconcilers, status.name(), new TargetQuery(below.toString(), true, null, limit));
+                : Page.ofTargets(reconcilers, status.name(), new TargetQuery(below.toString(), true, null, limit));
     }
 
     /** Returns whether a place is above, at or inside of a node that the pattern matches. No reconciler's pattern has {@code **}. */

@@ -1,11 +1,17 @@
 package io.revtree.service;
 
+import static io.revtree.service.bind.Adapter.INLINE;
+import static io.revtree.service.bind.Adapter.LOWER_CASE;
+import static io.revtree.service.bind.Adapter.NO_PROTO;
+import static io.revtree.service.bind.Adapter.OMIT_EMPTY;
+
 import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.Violation;
+import io.revtree.service.bind.Bind;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
 import java.util.List;
@@ -28,18 +34,23 @@ import org.jspecify.annotations.Nullable;
  * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write
  */
 public record Outcome(
+        @Bind(value = LOWER_CASE, name = "outcome", after = "committed")
         Kind kind,
-        @Nullable Commit commit,
-        FirstChanges changes,
-        List<Conflict> conflicts,
+
+        @Bind(value = INLINE, field = "commit") @Nullable Commit commit,
+        @Bind(INLINE) FirstChanges changes,
+        @Bind(when = "lacksCommit") List<Conflict> conflicts,
+
+        @Bind(when = "isPreviewed", after = "violation_count")
         List<Violation> violations,
-        long violationCount,
+
+        @Bind(when = "isPreviewed") long violationCount,
         @Nullable ChangeId changeId,
         @Nullable Commit undone,
-        @Nullable Message result,
+        @Bind(NO_PROTO) @Nullable Message result,
         @Nullable DeadlineStatus deadline,
         @Nullable Proposal proposal,
-        List<DeadlineStatus> reliesOn) {
+        @Bind(value = OMIT_EMPTY, after = "deadline") List<DeadlineStatus> reliesOn) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED = new Outcome(
@@ -76,6 +87,20 @@ public record Outcome(
                 null,
                 null,
                 List.of());
+    }
+
+    /** Returns whether the branch has moved. JSON says so only if it has not; otherwise it has the members of the commit. */
+    @Bind(value = NO_PROTO, when = "lacksCommit", after = "commit")
+    public boolean isCommitted() {
+        return commit != null;
+    }
+
+    public boolean lacksCommit() {
+        return commit == null;
+    }
+
+    public boolean isPreviewed() {
+        return kind == Kind.PREVIEWED;
     }
 
     /** Returns this outcome with another selection of its changes. */

@@ -5,6 +5,9 @@ import io.revtree.ContentionException;
 import io.revtree.FoundNode;
 import io.revtree.LimitExceededException;
 import io.revtree.internal.util.memory.WorkMemory;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,6 +45,17 @@ public record Page<T>(List<T> items, @Nullable T next) {
             }
             return new Page<>(items, nodes.hasNext() ? nodes.next() : null);
         }
+    }
+
+    /** Reads one page of the targets of a reconciler. */
+    public static Page<TargetStatus> ofTargets(Reconcilers reconcilers, String name, TargetQuery query) {
+        TargetQuery more = new TargetQuery(query.below(), query.isPendingOnly(), query.after(), query.limit() + 1);
+        return of(reconcilers.targets(name, more).stream(), query.limit());
+    }
+
+    /** Returns the first items of a list, without reading them. */
+    public static <T> List<T> first(List<T> all, int max) {
+        return all.subList(0, Math.min(all.size(), max));
     }
 
     /** The memory for the nodes of one page. Not thread-safe. */

@@ -1,6 +1,10 @@
 package io.revtree.service;
 
+import static io.revtree.service.bind.Adapter.INLINE;
+import static io.revtree.service.bind.Adapter.LOWER_CASE;
+
 import io.revtree.CommitId;
+import io.revtree.service.bind.Bind;
 import io.revtree.status.Deadline;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +32,12 @@ public record Proposal(
         String into,
         String proposer,
         Instant time,
-        @Nullable Deadline deadline,
-        State state,
+        @Bind(INLINE) @Nullable Deadline deadline,
+        @Bind(LOWER_CASE) State state,
         @Nullable String endedBy,
         @Nullable String reason,
         @Nullable CommitId commit,
-        @Nullable Status status) {
+        @Bind(value = LOWER_CASE, after = "state") @Nullable Status status) {
 
     /** The steps in the life of a proposal. */
     public enum State {

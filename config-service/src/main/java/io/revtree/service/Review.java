@@ -1,8 +1,11 @@
 package io.revtree.service;
 
+import static io.revtree.service.bind.Adapter.ADDED;
+
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.service.bind.Bind;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,7 @@ public record Review(
         @Nullable String whyNotLand,
         boolean mayReject,
         List<Commit> commits,
-        int commitCount) {
+        @Bind(value = ADDED, after = "may_reject") int commitCount) {
 
     /** Returns this review with another selection of its changes. */
     public Review showing(FirstChanges some) {
@@ -65,6 +68,6 @@ public record Review(
     public record Approval(
             String approver,
             Instant time,
-            ChangeId change,
+            @Bind(name = "change_id") ChangeId change,
             @Nullable String whyVoid) {}
 }

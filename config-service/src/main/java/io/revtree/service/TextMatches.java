@@ -1,5 +1,8 @@
 package io.revtree.service;
 
+import static io.revtree.service.bind.Adapter.NO_PROTO;
+
+import io.revtree.service.bind.Bind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param after the last of these nodes, after which the search goes on; null if the search is complete
  */
 public record TextMatches(
-        List<Match> items, int searched, @Nullable String after) {
+        @Bind(field = "matches") List<Match> items,
+        int searched,
+        @Bind(NO_PROTO) @Nullable String after) {
 
     /** Greatest number of nodes that one part searches. */
     public static final int NODES_MAX = 10_000;

@@ -6,7 +6,7 @@ import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.service.json.DeadlineJson;
+import io.revtree.service.json.TreeJson;
 import io.revtree.service.text.Text;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
@@ -88,7 +88,7 @@ public final class UnconfirmedCommand extends DeadlineCommand {
 
     private void print(DeadlineStatus status, Output out) {
         if (isJson) {
-            out.line(JsonLine.whole(line -> DeadlineJson.status(line, status)));
+            out.line(JsonLine.whole(line -> TreeJson.PLAIN.value(line, status)));
             return;
         }
         out.line(DeadlineLines.line(status, out.style()));

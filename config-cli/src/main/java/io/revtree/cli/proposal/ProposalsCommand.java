@@ -6,7 +6,6 @@ import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
-import io.revtree.service.json.ProposalJson;
 import io.revtree.service.json.TreeJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ public final class ProposalsCommand extends ProposalCommand {
             }
             Review review = review(tree, id, Integer.MAX_VALUE);
             if (isJson) {
-                out.line(JsonLine.whole(line -> ProposalJson.review(line, review, new TreeJson(tree.service()))));
+                out.line(JsonLine.whole(line -> new TreeJson(tree.service()).value(line, review)));
             } else {
                 new ReviewPrinter(tree, out).print(review);
             }
@@ -67,7 +66,7 @@ public final class ProposalsCommand extends ProposalCommand {
         for (Proposal proposal : selected) {
             out.line(
                     isJson
-                            ? JsonLine.whole(line -> ProposalJson.proposal(line, proposal))
+                            ? JsonLine.whole(line -> TreeJson.PLAIN.value(line, proposal))
                             : ProposalLines.line(proposal, out.style()));
         }
     }

@@ -58,7 +58,7 @@ public final class CheckCommand extends ReadCommand {
     private static String json(Violation violation) {
         StringWriter text = new StringWriter();
         try (JsonWriter line = new JsonWriter(text)) {
-            TreeJson.violation(line, violation);
+            TreeJson.PLAIN.value(line, violation);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // a StringWriter does not throw
         }

@@ -3,7 +3,7 @@ package io.revtree.cli.status;
 import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
-import io.revtree.service.json.ReconcilerJson;
+import io.revtree.service.json.TreeJson;
 import io.revtree.service.text.Text;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
@@ -52,14 +52,14 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
             pending(status)
                     .forEach(target -> out.line(JsonLine.of(json -> {
                         json.name("reconciler").value(status.name());
-                        ReconcilerJson.target(json, target);
+                        TreeJson.PLAIN.members(json, target);
                     })));
             return;
         }
         out.line(JsonLine.of(json -> {
-            ReconcilerJson.status(json, status);
+            TreeJson.PLAIN.members(json, status);
             if (arrival != null) {
-                ReconcilerJson.arrival(json.name("arrival").beginObject(), arrival);
+                TreeJson.PLAIN.members(json.name("arrival").beginObject(), arrival);
                 json.endObject();
             }
         }));

@@ -8,7 +8,6 @@ import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
-import io.revtree.FoundNode;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.PageRequest;
@@ -16,13 +15,13 @@ import io.revtree.Reference;
 import io.revtree.TransactionId;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.server.message.LeafMessages;
+import io.revtree.server.message.RecordMessages;
 import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Page;
-import io.revtree.service.TextMatches;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
@@ -31,16 +30,12 @@ import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.LogArguments;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
-import io.revtree.service.request.Search;
-import io.revtree.service.request.TextSearch;
 import io.revtree.service.value.NodeValues;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.BlameResponse;
 import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
-import io.revtree.v1.TreeProtos.FindRequest;
-import io.revtree.v1.TreeProtos.FindResponse;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.GetSchemaRequest;
 import io.revtree.v1.TreeProtos.GetSchemaResponse;
@@ -55,8 +50,6 @@ import io.revtree.v1.TreeProtos.ListResponse;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.LogResponse;
 import io.revtree.v1.TreeProtos.Node;
-import io.revtree.v1.TreeProtos.SearchRequest;
-import io.revtree.v1.TreeProtos.SearchResponse;
 import io.revtree.v1.TreeProtos.ShowRequest;
 import java.time.Instant;
 import java.util.Objects;
@@ -127,48 +120,6 @@ final class Reads {
         return response.build();
     }
 
-    static FindResponse find(TreeService tree, FindRequest request) {
-        TreeState state = tree.at(optional(request.getAt()));
-        Search search = new Search(
-                required("pattern", request.getPattern()), request.getWhereList(), optional(request.getAfter()));
-        int limit = RequestFields.limit(request.getLimit());
-        Page<FoundNode> page = Page.ofNodes(state.find(search), limit);
-        String commit = state.commit().id().toString();
-        FindResponse.Builder response = FindResponse.newBuilder().setCommit(commit);
-        for (FoundNode node : page.items()) {
-            response.addNodesBuilder().setPath(node.path()).setValue(Any.pack(node.message()));
-        }
-        if (!page.isLast()) {
-            response.setNext(
-                    request.toBuilder().setAt(commit).setAfter(page.last().path()));
-        }
-        return response.build();
-    }
-
-    static SearchResponse search(TreeService tree, SearchRequest request) {
-        TreeState state = tree.at(optional(request.getAt()));
-        TextSearch search = new TextSearch(
-                required("text", request.getText()),
-                request.getPath().isEmpty() ? "/" : request.getPath(),
-                optional(request.getAfter()));
-        TextMatches part = state.search(search, RequestFields.limit(request.getLimit()));
-        String commit = state.commit().id().toString();
-        SearchResponse.Builder response =
-                SearchResponse.newBuilder().setCommit(commit).setSearched(part.searched());
-        for (TextMatches.Match match : part.items()) {
-            response.addMatchesBuilder()
-                    .setPath(match.path())
-                    .setField(match.field())
-                    .setValue(match.value())
-                    .setCount(match.count());
-        }
-        String after = part.after();
-        if (after != null) {
-            response.setNext(request.toBuilder().setAt(commit).setAfter(after));
-        }
-        return response.build();
-    }
-
     static void check(TreeService tree, CheckRequest request, Consumer<Message> out) {
         tree.at(optional(request.getAt())).checkRules(violation -> out.accept(TreeMessages.violation(violation)));
     }
@@ -176,11 +127,9 @@ final class Reads {
     static void references(TreeService tree, ListReferencesRequest request, Consumer<Message> out) {
         TreeState state = tree.at(optional(request.getAt()));
         String path = required("path", request.getPath());
-        Consumer<Reference> send = reference -> out.accept(TreeProtos.Reference.newBuilder()
-                .setPath(reference.path())
-                .setField(reference.field())
-                .setTarget(reference.target())
-                .build());
+        Consumer<Reference> send =
+                reference -> out.accept(RecordMessages.filled(TreeProtos.Reference.newBuilder(), reference)
+                        .build());
         if (request.getOutgoing()) {
             state.referencesFrom(path).forEach(send);
         } else {

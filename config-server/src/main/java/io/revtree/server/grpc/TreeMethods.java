@@ -12,45 +12,32 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.revtree.server.Role;
+import io.revtree.server.message.RecordMessages;
 import io.revtree.server.message.RequestFields;
-import io.revtree.server.proposal.ProposalCalls;
 import io.revtree.server.transport.ReplyRoom;
 import io.revtree.service.TreeService;
+import io.revtree.service.access.Identity;
+import io.revtree.service.operation.Operation;
+import io.revtree.service.operation.OperationType;
+import io.revtree.service.operation.Served;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.v1.TreeProtos;
-import io.revtree.v1.TreeProtos.ApproveProposalRequest;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitRequest;
-import io.revtree.v1.TreeProtos.DeadlineRequest;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
 import io.revtree.v1.TreeProtos.DiffRequest;
-import io.revtree.v1.TreeProtos.ExtendRequest;
-import io.revtree.v1.TreeProtos.FindRequest;
-import io.revtree.v1.TreeProtos.GetProposalRequest;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.GetSchemaRequest;
-import io.revtree.v1.TreeProtos.GetTargetRequest;
 import io.revtree.v1.TreeProtos.GetTransactionRequest;
-import io.revtree.v1.TreeProtos.LandProposalRequest;
-import io.revtree.v1.TreeProtos.ListArrivalsRequest;
-import io.revtree.v1.TreeProtos.ListProposalsRequest;
-import io.revtree.v1.TreeProtos.ListReconcilersRequest;
 import io.revtree.v1.TreeProtos.ListReferencesRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.ListRequest;
-import io.revtree.v1.TreeProtos.ListTargetsRequest;
-import io.revtree.v1.TreeProtos.ListUnconfirmedRequest;
 import io.revtree.v1.TreeProtos.LogRequest;
 import io.revtree.v1.TreeProtos.MergeRequest;
-import io.revtree.v1.TreeProtos.ProposeRequest;
-import io.revtree.v1.TreeProtos.ReconcilerRequest;
-import io.revtree.v1.TreeProtos.RejectProposalRequest;
 import io.revtree.v1.TreeProtos.RestoreRequest;
-import io.revtree.v1.TreeProtos.RetryTargetsRequest;
 import io.revtree.v1.TreeProtos.SealRequest;
-import io.revtree.v1.TreeProtos.SearchRequest;
 import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.ShowRequest;
 import io.revtree.v1.TreeProtos.UndoRequest;
@@ -59,7 +46,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -68,8 +57,8 @@ import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of the methods of {@code revtree.v1.Tree}. A new method is an {@code rpc} in {@code tree.proto}, a line here,
- * and a translation in {@link Reads}, {@link Writes}, {@link DeadlineCalls}, {@link ProposalCalls} or {@link ReconcilerCalls}.
+ * The table of the methods of {@code revtree.v1.Tree}. Each {@link Operation} has one; any other has a line here, and a
+ * translation in {@link Reads} or {@link Writes}.
  */
 final class TreeMethods {
 
@@ -84,12 +73,10 @@ final class TreeMethods {
 
     private TreeMethods() {}
 
-    private static List<ServerMethodDefinition<?, ?>> all(GrpcWatches watches) {
+    private static List<ServerMethodDefinition<?, ?>> handWritten(GrpcWatches watches) {
         return List.of(
                 revealingRead("Get", GetRequest.getDefaultInstance(), GetRequest::getReveal, Reads::get),
                 revealingRead("List", ListRequest.getDefaultInstance(), ListRequest::getReveal, Reads::list),
-                read("Find", FindRequest.getDefaultInstance(), Reads::find),
-                read("Search", SearchRequest.getDefaultInstance(), Reads::search),
                 read("Log", LogRequest.getDefaultInstance(), Reads::log),
                 read("Show", ShowRequest.getDefaultInstance(), Reads::show),
                 read("Blame", BlameRequest.getDefaultInstance(), Reads::blame),
@@ -103,55 +90,36 @@ final class TreeMethods {
                 write("Merge", MergeRequest.getDefaultInstance(), Writes::merge),
                 write("Revert", MergeRequest.getDefaultInstance(), Writes::revert),
                 write("CherryPick", MergeRequest.getDefaultInstance(), Writes::cherryPick),
-                read(
-                        "ListUnconfirmed",
-                        ListUnconfirmedRequest.getDefaultInstance(),
-                        (tree, request) -> DeadlineCalls.list(tree)),
-                read("GetDeadline", DeadlineRequest.getDefaultInstance(), DeadlineCalls::status),
-                write("Confirm", DeadlineRequest.getDefaultInstance(), DeadlineCalls::confirm),
-                write("Extend", ExtendRequest.getDefaultInstance(), DeadlineCalls::extend),
-                write("Rollback", DeadlineRequest.getDefaultInstance(), DeadlineCalls::rollback),
-                write(
-                        "Propose",
-                        ProposeRequest.getDefaultInstance(),
-                        (call, request) -> ProposalCalls.propose(call.tree(), request)),
-                write(
-                        "ApproveProposal",
-                        ApproveProposalRequest.getDefaultInstance(),
-                        (call, request) -> ProposalCalls.approve(call.tree(), request)),
-                write(
-                        "RejectProposal",
-                        RejectProposalRequest.getDefaultInstance(),
-                        (call, request) -> ProposalCalls.reject(call.tree(), request)),
-                write(
-                        "LandProposal",
-                        LandProposalRequest.getDefaultInstance(),
-                        (call, request) -> ProposalCalls.land(call.tree(), request)),
-                read("ListProposals", ListProposalsRequest.getDefaultInstance(), ProposalCalls::list),
-                read("GetProposal", GetProposalRequest.getDefaultInstance(), ProposalCalls::review),
                 write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
                 write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
                 write("CreateBranch", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.BRANCH)),
                 write("DeleteBranch", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.BRANCH)),
-                read("ListReconcilers", ListReconcilersRequest.getDefaultInstance(), ReconcilerCalls::list),
-                read("GetReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::status),
-                read("ListTargets", ListTargetsRequest.getDefaultInstance(), ReconcilerCalls::targets),
-                read("GetTarget", GetTargetRequest.getDefaultInstance(), ReconcilerCalls::target),
-                read("ListArrivals", ListArrivalsRequest.getDefaultInstance(), ReconcilerCalls::arrivals),
-                write("RetryTargets", RetryTargetsRequest.getDefaultInstance(), ReconcilerCalls::retry),
-                admin("PauseReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::pause),
-                admin("ResumeReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::resume),
-                admin("ForgetReconciler", ReconcilerRequest.getDefaultInstance(), ReconcilerCalls::forget),
                 stream("Diff", DiffRequest.getDefaultInstance(), Reads::diff),
                 stream("Check", CheckRequest.getDefaultInstance(), Reads::check),
                 stream("ListReferences", ListReferencesRequest.getDefaultInstance(), Reads::references),
                 method("Watch", WatchRequest.getDefaultInstance(), watches::open));
     }
 
+    private static ServerMethodDefinition<Message, byte[]> operation(OperationType type) {
+        Served served = type.served();
+        Descriptors.MethodDescriptor declared =
+                Objects.requireNonNull(DECLARED.findMethodByName(served.rpc()), served.rpc());
+        Message input = RecordMessages.prototype(declared.getInputType());
+        Message output = RecordMessages.prototype(declared.getOutputType());
+        BiFunction<Exchange, Message, Message> translation = (call, request) -> {
+            Record answer = ((Operation<?>) RequestFields.read(type.request(), request)).run(call.admission());
+            return new RecordMessages(call.tree()).answer(output.toBuilder(), answer, request);
+        };
+        return served.role() == Identity.Ceiling.READ
+                ? read(served.rpc(), input, (tree, request) -> translation.apply(Exchange.current(), request))
+                : write(Role.valueOf(served.role().name()), served.rpc(), input, translation);
+    }
+
     /** Returns the service with all methods. */
     static ServerServiceDefinition service(GrpcWatches watches) {
-        List<ServerMethodDefinition<?, ?>> methods = all(watches);
+        List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>(handWritten(watches));
+        OperationType.all().forEach(type -> methods.add(operation(type)));
         ServiceDescriptor.Builder described = ServiceDescriptor.newBuilder(SERVICE)
                 .setSchemaDescriptor((ProtoFileDescriptorSupplier) TreeProtos::getDescriptor);
         methods.forEach(method -> described.addMethod(method.getMethodDescriptor()));
@@ -198,11 +166,6 @@ final class TreeMethods {
     private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(
             String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
         return write(Role.WRITE, name, prototype, translation);
-    }
-
-    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> admin(
-            String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
-        return write(Role.ADMIN, name, prototype, translation);
     }
 
     private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(

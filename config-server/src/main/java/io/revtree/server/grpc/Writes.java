@@ -9,18 +9,15 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.revtree.ChangeId;
 import io.revtree.FieldPath;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
-import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
-import io.revtree.service.request.Choices;
+import io.revtree.service.operation.WriteParameters;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
-import io.revtree.service.request.Passage;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -40,6 +37,7 @@ import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.UndoRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -49,76 +47,45 @@ final class Writes {
     private Writes() {}
 
     static CommitResult commit(Exchange call, CommitRequest request) {
-        Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), false)
-                .confirming(RequestFields.deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
-                .by(Passage.of(request.getOverride(), request.getPropose()));
-        return write(call, request.getBranch(), head -> new MessageEdits(head).read(request), options);
+        return write(call, request, head -> new MessageEdits(head).read(request));
     }
 
     static CommitResult restore(Exchange call, RestoreRequest request) {
         Write restore = new Write.Restore(
                 required("path", request.getPath()), required("rev", request.getRev()), optional(request.getBase()));
-        Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), false)
-                .confirming(RequestFields.deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
-                .by(Passage.of(request.getOverride(), request.getPropose()));
-        return write(call, request.getBranch(), head -> restore, options);
+        return write(call, request, head -> restore);
     }
 
     static CommitResult undo(Exchange call, UndoRequest request) {
         FieldPath field = request.getField().isEmpty() ? null : NodeValues.path(request.getField());
         Write undo = new Write.Undo(required("path", request.getPath()), field);
-        Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), false)
-                .confirming(RequestFields.deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
-                .by(Passage.of(request.getOverride(), request.getPropose()));
-        return write(call, request.getBranch(), head -> undo, options);
+        return write(call, request, head -> undo);
     }
 
     static CommitResult merge(Exchange call, MergeRequest request) {
-        return merging(call, request, Write.Merge::new);
+        return write(call, request, head -> new Write.Merge(required("rev", request.getRev())));
     }
 
     static CommitResult revert(Exchange call, MergeRequest request) {
-        return merging(call, request, Write.Revert::new);
+        return write(call, request, head -> new Write.Revert(required("rev", request.getRev())));
     }
 
     static CommitResult cherryPick(Exchange call, MergeRequest request) {
-        return merging(call, request, Write.CherryPick::new);
+        return write(call, request, head -> new Write.CherryPick(required("rev", request.getRev())));
     }
 
-    private static CommitResult merging(Exchange call, MergeRequest request, Function<String, Write> ofRevision) {
-        Write write = ofRevision.apply(required("rev", request.getRev()));
-        Choices choices = choices(request.getTakeList(), request.getOnto());
-        WriteOptions options = options(request.getMessage(), request.getDryRun(), request.getExpect(), choices)
-                .waiving(request.getIgnoreRules(), request.getKeepViolations())
-                .confirming(RequestFields.deadline(
-                        request.hasConfirmWithin(), request.getConfirmWithin(), request.getConfirmWhenApplied()))
-                .by(Passage.of(request.getOverride(), request.getPropose()));
-        return write(call, request.getBranch(), head -> write, options);
+    private static CommitResult write(Exchange call, Message request, Function<TreeHead, Write> write) {
+        return withOptions(
+                call, request, false, (head, options) -> TreeMessages.result(head.write(write.apply(head), options)));
     }
 
-    private static CommitResult write(
-            Exchange call, String branch, Function<TreeHead, Write> write, WriteOptions options) {
+    /** Reads and checks the options, and passes them to a function that writes and answers. */
+    private static <A> A withOptions(
+            Exchange call, Message request, boolean isPlan, BiFunction<TreeHead, WriteOptions, A> write) {
+        WriteParameters given = RequestFields.read(WriteParameters.class, request);
+        WriteOptions options = given.options(null, List.of(), isPlan);
         call.caller().requireRoleFor(options);
-        TreeHead head = call.head(branch);
-        return TreeMessages.result(head.write(write.apply(head), options));
-    }
-
-    private static Choices choices(List<String> take, String onto) {
-        return Choices.of(take, optional(onto));
-    }
-
-    private static WriteOptions options(String message, boolean isDryRun, String expect, Choices choices) {
-        ChangeId expected = expect.isEmpty() ? null : ChangeId.parse(expect);
-        return new WriteOptions(optional(message), isDryRun, expected, choices, FirstChanges.STANDARD_MAX, null);
+        return write.apply(call.head(Objects.toString(given.branch(), "")), options);
     }
 
     static BiFunction<Exchange, SetRefRequest, Message> setting(RefKind kind) {

@@ -3,6 +3,8 @@ package io.revtree.server.http;
 import io.revtree.FaultKind;
 import io.revtree.PageRequest;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.bind.Adapter;
+import io.revtree.service.bind.Member;
 import io.revtree.service.request.TimeText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +119,7 @@ public final class Parameters {
     }
 
     /** Returns the time that a parameter gives, such as {@code 10m}; null if it is not given. */
-    public @Nullable Duration duration(String name) {
+    private @Nullable Duration duration(String name) {
         String value = text(name);
         try {
             return value == null ? null : TimeText.duration(value);
@@ -150,6 +152,33 @@ public final class Parameters {
         return "all".equals(text("changes"))
                 ? Integer.MAX_VALUE
                 : number("changes", FirstChanges.STANDARD_MAX, 0, Integer.MAX_VALUE);
+    }
+
+    /** Returns the value of a component of a request. */
+    public @Nullable Object value(Member member) {
+        String name = member.name();
+        Class<?> type = member.raw();
+        if (type == List.class) {
+            return all(name);
+        }
+        String text = member.has(Adapter.REQUIRED) ? required(name) : text(name);
+        if (member.has(Adapter.PAGE_LIMIT)) {
+            return limit();
+        } else if (member.has(Adapter.CHANGE_LIMIT)) {
+            return changesMax();
+        } else if (type == boolean.class) {
+            return flag(name);
+        } else if (type == int.class) {
+            return number(name, member.defaultNumber(), 0, Integer.MAX_VALUE);
+        } else if (type == long.class) {
+            if (text != null && !text.matches("\\d{1,18}")) {
+                throw HttpFault.badRequest("the parameter " + name + " is a whole number, not " + text);
+            }
+            return text == null ? member.defaultNumber() : Long.parseLong(text);
+        } else if (type == Duration.class) {
+            return duration(name);
+        }
+        return text == null ? member.otherwise() : member.parse(type, text);
     }
 
     /**

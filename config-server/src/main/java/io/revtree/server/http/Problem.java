@@ -94,8 +94,8 @@ public final class Problem {
             }
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             ConfigPreview now = unexpected.preview();
-            TreeJson.changeId(out, now.changeId());
-            json.changes(out, FirstChanges.of(now, changesMax));
+            json.member(out, "change_id", now.changeId());
+            json.members(out, FirstChanges.of(now, changesMax));
             TreeJson.violations(out, now.violations(), now.violationCount());
         }
     }

@@ -27,7 +27,7 @@ public record Reply(
 
     public static final String YAML = "application/yaml";
 
-    static final String COMMIT = "Revtree-Commit";
+    public static final String COMMIT = "Revtree-Commit";
 
     /** Without a buffer, each quote and comma would pass the encoder alone. */
     private static final int BUFFER_CHARS = 512;

@@ -44,7 +44,7 @@ public record ServerSentEvents(TreeService tree, ValueForm form, int changesMax)
         try (JsonWriter out = new JsonWriter(data)) {
             if (!(event instanceof WatchEvent.Changed changed)) {
                 name = "state";
-                TreeJson.commit(out, event.commit());
+                TreeJson.PLAIN.value(out, event.commit());
             } else if (changed.skippedFrom() == null) {
                 name = "commit";
                 json.commit(out, changed.commit(), FirstChanges.of(changed.changes(), changesMax));
@@ -53,9 +53,9 @@ public record ServerSentEvents(TreeService tree, ValueForm form, int changesMax)
                 out.beginObject();
                 out.name("from").value(changed.skippedFrom().id().toString());
                 out.name("to").value(changed.commit().id().toString());
-                TreeJson.commit(out.name("from_commit"), changed.skippedFrom());
-                TreeJson.commit(out.name("to_commit"), changed.commit());
-                json.changes(out, FirstChanges.of(changed.changes(), changesMax));
+                TreeJson.PLAIN.member(out, "from_commit", changed.skippedFrom());
+                TreeJson.PLAIN.member(out, "to_commit", changed.commit());
+                json.members(out, FirstChanges.of(changed.changes(), changesMax));
                 out.endObject();
             }
         } catch (IOException e) {

@@ -6,6 +6,7 @@ import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Permit;
+import io.revtree.service.operation.Operation;
 import io.revtree.status.DeadlineStatus;
 import java.util.function.Predicate;
 
@@ -23,7 +24,8 @@ public record Admission(
         Permit permit,
         TreeService tree,
         Predicate<String> mayManageBranch,
-        Predicate<DeadlineStatus> mayDecide) {
+        Predicate<DeadlineStatus> mayDecide)
+        implements Operation.Context {
 
     /** Refuses a caller who may reveal no secret at all. The service judges the path. */
     public void requireMayReveal() {

@@ -1,9 +1,12 @@
 package io.revtree.server.message;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.bind.Adapter;
+import io.revtree.service.bind.Member;
+import io.revtree.service.bind.RecordType;
 import io.revtree.service.request.RequestException;
-import io.revtree.service.request.WriteOptions;
-import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -39,16 +42,46 @@ public final class RequestFields {
     }
 
     /** Returns the time in a field. */
-    public static Duration duration(String name, com.google.protobuf.Duration time) {
+    private static Duration duration(String name, com.google.protobuf.Duration time) {
         if (time.getSeconds() < -SECONDS_MAX || time.getSeconds() > SECONDS_MAX) {
             throw RequestException.malformed("the field " + name + " is not a valid duration; give at most a day");
         }
         return Duration.ofSeconds(time.getSeconds(), time.getNanos());
     }
 
-    /** Returns the deadline in the fields {@code confirm_within} and {@code confirm_when_applied}; null if they are unset. */
-    public static @Nullable Deadline deadline(boolean hasTime, com.google.protobuf.Duration within, String reconciler) {
-        return WriteOptions.deadlineOf(hasTime ? duration("confirm_within", within) : null, optional(reconciler));
+    /** Returns the record that the fields of a request stand for. A field that its message does not declare is unset. */
+    public static <R> R read(Class<R> type, Message request) {
+        return RecordType.create(type, member -> {
+            FieldDescriptor field = request.getDescriptorForType().findFieldByName(member.field());
+            boolean isSet = field != null && (field.isRepeated() || request.hasField(field));
+            return isSet ? given(member, request.getField(field)) : unset(member);
+        });
+    }
+
+    private static @Nullable Object given(Member member, Object value) {
+        if (member.has(Adapter.PAGE_LIMIT)) {
+            return limit((Integer) value);
+        } else if (value instanceof Number number && number.longValue() < 0) {
+            throw RequestException.malformed("the field " + member.field() + " must not be negative");
+        } else if (value instanceof com.google.protobuf.Duration time) {
+            return duration(member.name(), time);
+        }
+        return value instanceof String text ? member.parse(member.raw(), text) : value;
+    }
+
+    private static @Nullable Object unset(Member member) {
+        if (member.has(Adapter.REQUIRED)) {
+            throw RequestException.malformed("the field " + member.field() + " is missing");
+        } else if (member.has(Adapter.PAGE_LIMIT)) {
+            return ITEMS;
+        } else if (member.has(Adapter.CHANGE_LIMIT)) {
+            return FirstChanges.STANDARD_MAX;
+        } else if (member.raw() == boolean.class) {
+            return false;
+        } else if (member.raw().isPrimitive()) {
+            return member.defaultNumber();
+        }
+        return member.raw() == List.class ? List.of() : member.otherwise();
     }
 
     /** Returns how many items a page has. */

@@ -1,11 +1,11 @@
 package io.revtree.server.message;
 
+import static io.revtree.server.message.RecordMessages.filled;
+
 import com.google.protobuf.Any;
-import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import io.revtree.Commit;
-import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.Conflict;
@@ -16,17 +16,14 @@ import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Page;
-import io.revtree.service.Proposal;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.WatchEvent;
-import io.revtree.status.DeadlineStatus;
 import io.revtree.store.StoreException;
 import io.revtree.v1.TreeProtos;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +34,7 @@ public final class TreeMessages {
     private TreeMessages() {}
 
     public static TreeProtos.CommitInfo commit(Commit commit) {
-        return TreeProtos.CommitInfo.newBuilder()
-                .setId(commit.id().toString())
-                .addAllParents(commit.parents().stream().map(CommitId::toString).toList())
-                .setAuthor(commit.author())
-                .setMessage(commit.message())
-                .setTime(time(commit.time()))
-                .setSequence(commit.sequence())
-                .build();
+        return filled(TreeProtos.CommitInfo.newBuilder(), commit).build();
     }
 
     static Timestamp time(Instant time) {
@@ -67,61 +57,16 @@ public final class TreeMessages {
                 .build();
     }
 
-    public static TreeProtos.CommitResult.Builder result(@Nullable Commit commit, FirstChanges changes) {
-        TreeProtos.CommitResult.Builder result = TreeProtos.CommitResult.newBuilder();
-        if (commit != null) {
-            result.setCommit(commit(commit));
-        }
-        changes.schema().forEach(change -> result.addSchemaChanges(schemaChange(change)));
-        return result.putAllMoves(changes.moves())
-                .addAllChanges(changes(changes))
-                .setChangeCount(changes.count());
+    public static TreeProtos.CommitResult.Builder result(Commit commit, FirstChanges changes) {
+        return filled(TreeProtos.CommitResult.newBuilder(), changes).setCommit(commit(commit));
     }
 
     public static TreeProtos.SchemaChange schemaChange(SchemaChange change) {
-        return TreeProtos.SchemaChange.newBuilder()
-                .setText(change.text())
-                .setWeakens(change.weakens())
-                .build();
+        return filled(TreeProtos.SchemaChange.newBuilder(), change).build();
     }
 
     public static TreeProtos.CommitResult result(Outcome outcome) {
-        TreeProtos.CommitResult.Builder result = result(outcome.commit(), outcome.changes())
-                .setOutcome(outcome.kind().name())
-                .setChangeId(Objects.toString(outcome.changeId(), ""))
-                .setViolationCount(outcome.violationCount());
-        conflicts(outcome.conflicts()).forEach(result::addConflicts);
-        outcome.violations().forEach(violation -> result.addViolations(violation(violation)));
-        DeadlineStatus deadline = outcome.deadline();
-        if (deadline != null) {
-            result.setDeadline(deadline(deadline));
-        }
-        outcome.reliesOn().forEach(waiting -> result.addReliesOn(deadline(waiting)));
-        Proposal proposal = outcome.proposal();
-        if (proposal != null) {
-            result.setProposal(ProposalMessages.proposal(proposal));
-        }
-        Commit undone = outcome.undone();
-        return (undone == null ? result : result.setUndone(commit(undone))).build();
-    }
-
-    public static TreeProtos.DeadlineInfo deadline(DeadlineStatus status) {
-        return TreeProtos.DeadlineInfo.newBuilder()
-                .setCommit(status.commit().toString())
-                .setBranch(status.branch())
-                .setAuthor(status.author())
-                .setSubject(status.subject())
-                .setState(status.state().name())
-                .setDeadline(time(status.deadline()))
-                .setLeft(Duration.newBuilder()
-                        .setSeconds(status.left().toSeconds())
-                        .setNanos(status.left().toNanosPart()))
-                .setOverdue(status.isOverdue())
-                .setReconciler(Objects.toString(status.reconciler(), ""))
-                .setReason(Objects.toString(status.reason(), ""))
-                .setResult(Objects.toString(status.result(), ""))
-                .setProblem(Objects.toString(status.problem(), ""))
-                .build();
+        return filled(TreeProtos.CommitResult.newBuilder(), outcome).build();
     }
 
     public static TreeProtos.WatchEvent event(WatchEvent event) {
@@ -132,7 +77,7 @@ public final class TreeMessages {
             return message.setState(commit(event.commit())).build();
         }
         FirstChanges changes = FirstChanges.of(changed.changes(), FirstChanges.STANDARD_MAX);
-        List<TreeProtos.Change> shown = changes(changes);
+        List<TreeProtos.Change> shown = changes(changes.shown());
         if (shown.size() < changes.shown().size()) {
             return message.setState(commit(event.commit())).build();
         }
@@ -152,22 +97,16 @@ public final class TreeMessages {
     }
 
     public static TreeProtos.Violation violation(Violation violation) {
-        return TreeProtos.Violation.newBuilder()
-                .setPath(violation.path())
-                .setField(violation.field())
-                .setRule(violation.rule())
-                .setMessage(violation.message())
-                .setValue(Objects.requireNonNullElse(violation.value(), ""))
-                .build();
+        return filled(TreeProtos.Violation.newBuilder(), violation).build();
     }
 
     /** Returns as many of the first changes as one message has room for. Their count tells of the others. */
-    private static List<TreeProtos.Change> changes(FirstChanges changes) {
+    static List<TreeProtos.Change> changes(List<ConfigChange> changes) {
         List<TreeProtos.Change> first = new ArrayList<>();
         Page.Room room = new Page.Room();
         try {
-            while (first.size() < changes.shown().size() && !room.isFull()) {
-                TreeProtos.Change next = change(changes.shown().get(first.size()));
+            while (first.size() < changes.size() && !room.isFull()) {
+                TreeProtos.Change next = change(changes.get(first.size()));
                 first.add(next);
                 room.add(next);
             }

@@ -5,19 +5,17 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.HttpCall;
-import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
-import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.service.FolderOutcome;
+import io.revtree.service.bind.RecordType;
 import io.revtree.service.json.FolderJson;
-import io.revtree.service.json.TreeJson;
+import io.revtree.service.operation.FolderAnswer;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** The requests for a commit: of several edits, of a folder, or made from other commits. */
 public final class CommitsResource {
@@ -76,32 +74,16 @@ public final class CommitsResource {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
         body.refuseOthers("name", "patterns", "exported", "exported_patterns", "files", "message", "decisions");
         Preconditions.refuse(call, "give expect, the change_id of the plan");
-        Parameters parameters = call.parameters();
-        ApplyOptions how = new ApplyOptions(
-                parameters.flag("prune"),
-                parameters.flag("exact"),
-                parameters.flag("allow_empty"),
-                sequence(parameters.text("planned_at")));
+        ApplyOptions how = RecordType.create(ApplyOptions.class, call.parameters()::value);
         Folder folder = FolderJson.read(body, call.tree().codecFor(call.head()), call.head());
         return write.deciding(body).answer((head, options) -> {
             FolderOutcome applied = isPlan
                     ? head.plan(folder, how, options, compared -> {})
                     : head.apply(folder, how, options, compared -> {});
-            Reply reply = Reply.object(out -> {
-                TreeJson json = call.json();
-                json.outcomeMembers(out, applied.outcome());
-                FolderJson.reportMembers(out, applied.report(), json, options.changesMax());
-            });
+            Reply reply = Reply.json(out -> call.json().value(out, FolderAnswer.of(applied, options.changesMax())));
             Commit commit = applied.outcome().commit();
             return commit == null ? reply : reply.showing(commit);
         });
-    }
-
-    private static long sequence(@Nullable String text) {
-        if (text != null && !text.matches("\\d{1,18}")) {
-            throw HttpFault.badRequest("planned_at is the sequence of a commit; give a whole number");
-        }
-        return text == null ? -1 : Long.parseLong(text);
     }
 
     private static String revision(HttpCall call) {

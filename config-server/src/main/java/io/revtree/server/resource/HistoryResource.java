@@ -50,10 +50,10 @@ public final class HistoryResource {
             out.name("commits").beginArray();
             for (Commit commit : page.commits()) {
                 out.beginObject();
-                TreeJson.commitMembers(out, commit);
+                TreeJson.PLAIN.members(out, commit);
                 if (shown > 0) {
                     TreeJson.schemaChanges(out, call.tree().schemaChanges(commit));
-                    json.changes(out, call.tree().summary(commit, path, shown));
+                    json.member(out, "changes", call.tree().summary(commit, path, shown));
                 }
                 out.endObject();
             }
@@ -91,7 +91,7 @@ public final class HistoryResource {
         FirstChanges changes = call.tree().changes(commit, changesMax);
         return Reply.json(
                 changes == null
-                        ? out -> TreeJson.commit(out, commit)
+                        ? out -> TreeJson.PLAIN.value(out, commit)
                         : out -> call.json().commit(out, commit, changes));
     }
 
@@ -112,13 +112,10 @@ public final class HistoryResource {
         }
         Comparison comparison = call.tree().diff(request).first(limit);
         return Reply.object(out -> {
-            Commit mergeBase = comparison.mergeBase();
-            if (mergeBase != null) {
-                TreeJson.commit(out.name("merge_base"), mergeBase);
-            }
+            TreeJson.PLAIN.member(out, "merge_base", comparison.mergeBase());
             TreeJson.schemaChanges(out, comparison.schema());
             long count = StreamedList.write(
-                    out.name("changes"), comparison.changes()::forEach, Long.MAX_VALUE, call.json()::change);
+                    out.name("changes"), comparison.changes()::forEach, Long.MAX_VALUE, call.json()::value);
             out.name("change_count").value(count);
         });
     }
@@ -139,7 +136,7 @@ public final class HistoryResource {
         SortedMap<String, Commit> fields = state.blame(path, isFirstParent, hasCleared);
         List<LeafOrigin> leaves = hasLeaves ? state.blame(path, FieldPath.NODE, isFirstParent) : null;
         return Reply.object(out -> {
-            TreeJson.commits(out.name("fields"), fields);
+            TreeJson.PLAIN.member(out, "fields", fields);
             if (leaves != null) {
                 LeafJson.origins(out, leaves);
             }

@@ -10,6 +10,7 @@ import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Reply;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
+import io.revtree.service.json.TreeJson;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
@@ -47,11 +48,7 @@ final class ParseResource {
                 out.name("value").jsonValue(parsed.value().json());
             }
             if (!located.isEmpty()) {
-                out.name("lines").beginObject();
-                for (Map.Entry<String, Integer> line : lines.entrySet()) {
-                    out.name(line.getKey()).value(line.getValue());
-                }
-                out.endObject();
+                TreeJson.PLAIN.member(out, "lines", lines);
             }
         });
     }

@@ -2,7 +2,6 @@ package io.revtree.server.resource;
 
 import io.revtree.Commit;
 import io.revtree.DeletedBranch;
-import io.revtree.Divergence;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
@@ -19,9 +18,6 @@ import java.util.SortedMap;
 public enum RefsResource {
     TAGS("/v1/tags", RefKind.TAG),
     BRANCHES("/v1/branches", RefKind.BRANCH);
-
-    /** Greatest number of revisions in one request for their divergence. */
-    private static final int REVISIONS_MAX = 50;
 
     private final String prefix;
     private final RefKind kind;
@@ -51,7 +47,7 @@ public enum RefsResource {
         int limit = call.parameters().number("limit", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
         call.parameters().refuseOthers();
         SortedMap<String, Commit> found = call.tree().refs(kind, begins, limit);
-        return Reply.json(out -> TreeJson.commits(out, found));
+        return Reply.json(out -> TreeJson.PLAIN.value(out, found));
     }
 
     /** Lets a name stand for the revision {@code at}. */
@@ -70,66 +66,15 @@ public enum RefsResource {
         return Reply.empty(204);
     }
 
-    /** Answers for each {@code rev} with the numbers of commits by which it is ahead of {@code base} and behind it. */
-    public static Reply divergence(HttpCall call) {
-        List<String> revisions = call.parameters().all("rev");
-        String base = Objects.requireNonNullElse(
-                call.parameters().text("base"), call.tree().branch());
-        call.parameters().refuseOthers();
-        if (revisions.isEmpty() || revisions.size() > REVISIONS_MAX) {
-            throw HttpFault.badRequest(
-                    "give the parameter rev 1 to " + REVISIONS_MAX + " times, not " + revisions.size());
-        }
-        List<Divergence> all = revisions.stream()
-                .map(revision -> call.tree().divergence(revision, base))
-                .toList();
-        return Reply.object(out -> {
-            out.name("items").beginArray();
-            for (int i = 0; i < all.size(); i++) {
-                Divergence one = all.get(i);
-                out.beginObject();
-                out.name("rev").value(revisions.get(i));
-                out.name("ahead").value(one.ahead());
-                out.name("behind").value(one.behind());
-                out.name("ahead_exact").value(one.isAheadExact());
-                out.name("behind_exact").value(one.isBehindExact());
-                out.name("merged").value(one.isMerged());
-                out.endObject();
-            }
-            out.endArray();
-        });
-    }
-
     /** Answers with the deleted branches that can be brought back. */
     public static Reply deleted(HttpCall call) {
         call.parameters().refuseOthers();
         List<DeletedBranch> all = call.tree().deletedBranches();
-        return Reply.object(out -> {
-            out.name("items").beginArray();
-            for (DeletedBranch branch : all) {
-                out.beginObject();
-                out.name("name").value(branch.name());
-                TreeJson.commit(out.name("commit"), branch.commit());
-                out.name("until").value(branch.until().toString());
-                out.endObject();
-            }
-            out.endArray();
-        });
-    }
-
-    /** Keeps {@code rev} from prunes for the folder {@code name}, which was exported from it with each {@code pattern}. */
-    static Reply keepExport(HttpCall call) {
-        String folder = call.parameters().required("name");
-        String revision = call.parameters().required("rev");
-        List<String> patterns = call.parameters().all("pattern");
-        List<String> previous = call.parameters().all("previous_pattern");
-        call.parameters().refuseOthers();
-        boolean isKept = call.tree().keepExport(folder, revision, patterns, previous);
-        return Reply.object(out -> out.name("kept").value(isKept));
+        return Reply.object(out -> TreeJson.PLAIN.member(out, "items", all));
     }
 
     private static Reply reply(Commit commit) {
-        return Reply.json(out -> TreeJson.commit(out, commit))
+        return Reply.json(out -> TreeJson.PLAIN.value(out, commit))
                 .tagged(commit.id().toString());
     }
 

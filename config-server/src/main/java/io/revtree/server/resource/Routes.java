@@ -7,8 +7,9 @@ import static io.revtree.server.Role.WRITE;
 import io.revtree.FaultKind;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Route;
-import io.revtree.server.proposal.ProposalsResource;
 import io.revtree.server.schema.SchemaResource;
+import io.revtree.service.operation.Operation;
+import io.revtree.service.operation.OperationType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of all routes that need a login. A new route is a line here, a method of a resource, and an operation in
- * {@code openapi.json}. The answers 403, 404 and 405 follow from the table. Thread-safe.
+ * The table of all routes that need a login. Each {@link Operation} has one; a line here is for a route that needs more of HTTP,
+ * such as a body, a conditional header or a stream. The answers 403, 404 and 405 follow from the table. Thread-safe.
  */
 public final class Routes {
 
@@ -53,8 +54,6 @@ public final class Routes {
                 new Route("GET", "/v1/state", READ, StateResource::state),
                 new Route("GET", "/v1/exists", READ, StateResource::exists),
                 new Route("GET", "/v1/keys", READ, StateResource::keys),
-                new Route("GET", "/v1/find", READ, StateResource::find),
-                new Route("GET", "/v1/search", READ, StateResource::search),
                 new Route("GET", "/v1/violations", READ, RulesResource::violations),
                 new Route("GET", "/v1/references", READ, RulesResource::references),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),
@@ -73,18 +72,6 @@ public final class Routes {
                 new Route("POST", "/v1/undo", WRITE, CommitsResource::undo),
                 new Route("POST", "/v1/plan", READ, CommitsResource::plan),
                 new Route("POST", "/v1/apply", WRITE, CommitsResource::apply),
-                new Route("POST", "/v1/exports", WRITE, RefsResource::keepExport),
-                new Route("GET", "/v1/unconfirmed", READ, DeadlinesResource::list),
-                new Route("GET", "/v1/deadline", READ, DeadlinesResource::status),
-                new Route("POST", "/v1/confirm", WRITE, DeadlinesResource::confirm),
-                new Route("POST", "/v1/extend", WRITE, DeadlinesResource::extend),
-                new Route("POST", "/v1/rollback", WRITE, DeadlinesResource::rollback),
-                new Route("GET", "/v1/proposals", READ, ProposalsResource::list),
-                new Route("POST", "/v1/proposals", WRITE, ProposalsResource::propose),
-                new Route("GET", "/v1/proposals/{id}", READ, ProposalsResource::review),
-                new Route("POST", "/v1/proposals/{id}/approve", WRITE, ProposalsResource::approve),
-                new Route("POST", "/v1/proposals/{id}/reject", WRITE, ProposalsResource::reject),
-                new Route("POST", "/v1/proposals/{id}/land", WRITE, ProposalsResource::land),
                 new Route("GET", "/v1/tags/*", READ, RefsResource.TAGS::get),
                 new Route("PUT", "/v1/tags/*", WRITE, RefsResource.TAGS::set),
                 new Route("DELETE", "/v1/tags/*", WRITE, RefsResource.TAGS::delete),
@@ -92,23 +79,13 @@ public final class Routes {
                 new Route("PUT", "/v1/branches/*", WRITE, RefsResource.BRANCHES::set),
                 new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
                 new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
-                new Route("GET", "/v1/divergence", READ, RefsResource::divergence),
-                new Route("GET", "/v1/reconcilers", READ, ReconcilersResource::list),
-                new Route("GET", "/v1/reconcilers/{name}", READ, ReconcilersResource::status),
-                new Route("DELETE", "/v1/reconcilers/{name}", ADMIN, ReconcilersResource::forget),
-                new Route("GET", "/v1/reconcilers/{name}/targets", READ, ReconcilersResource::targets),
-                new Route("GET", "/v1/reconcilers/{name}/target", READ, ReconcilersResource::target),
-                new Route("GET", "/v1/reconcilers/{name}/arrivals", READ, ReconcilersResource::arrivals),
-                new Route("POST", "/v1/reconcilers/{name}/retry", WRITE, ReconcilersResource::retry),
-                new Route("POST", "/v1/reconcilers/{name}/pause", ADMIN, ReconcilersResource::pause),
-                new Route("POST", "/v1/reconcilers/{name}/resume", ADMIN, ReconcilersResource::resume),
                 new Route("GET", "/v1/watch", READ, watches::watch),
                 new Route("GET", "/v1/caller", READ, ServerResource::caller),
-                new Route("GET", "/v1/rights", READ, RightsResource::reply),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),
                 new Route("GET", "/v1/openapi.json", READ, ServerResource::description),
                 new Route("POST", "/v1/store/*", ADMIN, store::operate)));
+        OperationType.all().forEach(type -> all.add(new OperationResource(type).route()));
         if (metrics != null) {
             all.add(new Route("GET", METRICS, READ, call -> ServerResource.metrics(call, metrics)));
         }

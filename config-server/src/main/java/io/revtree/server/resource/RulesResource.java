@@ -29,7 +29,10 @@ final class RulesResource {
         return Reply.object(out -> {
                     out.name("has_rules").value(state.schema().hasRules());
                     long count = StreamedList.<Violation>write(
-                            out.name("violations"), each -> state.checkRules(each::accept), limit, TreeJson::violation);
+                            out.name("violations"),
+                            each -> state.checkRules(each::accept),
+                            limit,
+                            TreeJson.PLAIN::value);
                     out.name("violation_count").value(count);
                 })
                 .showing(state.commit());
@@ -45,11 +48,7 @@ final class RulesResource {
         Map<String, String> containers = new TreeMap<>(state.referredContainers(path));
         List<Reference> from = state.referencesFrom(path);
         return Reply.object(out -> {
-                    out.name("containers").beginObject();
-                    for (Map.Entry<String, String> container : containers.entrySet()) {
-                        out.name(container.getKey()).value(container.getValue());
-                    }
-                    out.endObject();
+                    TreeJson.PLAIN.member(out, "containers", containers);
                     out.name("from").beginArray();
                     if (!from.isEmpty()) {
                         outgoing(out, from, state, path, call.permit());
@@ -62,7 +61,7 @@ final class RulesResource {
                             out.name("to"),
                             each -> state.referencesTo(path, Integer.MAX_VALUE, each),
                             limit,
-                            (item, reference) -> begin(item, reference).endObject());
+                            TreeJson.PLAIN::value);
                     out.name("to_count").value(count);
                 })
                 .showing(state.commit());
@@ -78,16 +77,12 @@ final class RulesResource {
         NestedValue node = NodeValues.of(state.schema(), state.get(path, 0));
         for (Reference reference : references) {
             String pointer = node.at(NodeValues.path(reference.field())).pointer();
-            begin(out, reference).name("pointer").value(pointer);
+            TreeJson.PLAIN.members(out.beginObject(), reference);
+            out.name("pointer").value(pointer);
             if (permit.mayRead(state.commit().id(), reference.target()) && !state.exists(reference.target())) {
                 out.name("dangling").value(true);
             }
             out.endObject();
         }
-    }
-
-    private static JsonWriter begin(JsonWriter out, Reference reference) throws IOException {
-        out.beginObject().name("path").value(reference.path());
-        return out.name("field").value(reference.field()).name("target").value(reference.target());
     }
 }

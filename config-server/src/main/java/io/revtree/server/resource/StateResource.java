@@ -1,24 +1,17 @@
 package io.revtree.server.resource;
 
-import io.revtree.FoundNode;
 import io.revtree.PageRequest;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
-import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.server.http.ValueForm;
 import io.revtree.service.Page;
-import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.json.TreeJson;
-import io.revtree.service.request.Search;
-import io.revtree.service.request.TextSearch;
-import java.util.Objects;
-import java.util.stream.Collectors;
 
-/** Reads of one state other than those of a single place's content: {@code state}, {@code exists}, {@code keys}, {@code find} and {@code search}. */
+/** Reads of one state other than those of a single place's content: {@code state}, {@code exists} and {@code keys}. */
 public final class StateResource {
 
     private StateResource() {}
@@ -36,7 +29,7 @@ public final class StateResource {
         return Reply.object(out -> {
                     out.name("default_branch").value(call.tree().branch());
                     out.name("store_id").value(call.tree().storeId());
-                    TreeJson.commit(out.name("commit"), state.commit());
+                    TreeJson.PLAIN.member(out, "commit", state.commit());
                     values.schemaMembers(out, state.schema());
                 })
                 .showing(state.commit());
@@ -66,74 +59,6 @@ public final class StateResource {
                         out.name("next")
                                 .value(call.link("/v1/keys?path=") + TreeUrl.parameter(path) + "&"
                                         + TreeUrl.nextPage(state.commit(), keys.last(), page));
-                    }
-                })
-                .showing(state.commit());
-    }
-
-    /** Answers with the nodes that match {@code pattern} and each {@code where}, in the order of their paths. */
-    public static Reply find(HttpCall call) {
-        TreeState state = call.state();
-        Parameters parameters = call.parameters();
-        Search search = new Search(parameters.required("pattern"), parameters.all("where"), parameters.text("after"));
-        int limit = parameters.limit();
-        boolean isDryRun = parameters.flag("dry_run");
-        parameters.refuseOthers();
-        Page<FoundNode> found = Page.ofNodes(state.find(search).limit(isDryRun ? 0 : Long.MAX_VALUE), limit);
-        TreeJson json = call.json();
-        return Reply.object(out -> {
-                    out.name("items").beginArray();
-                    for (FoundNode node : found.items()) {
-                        out.beginObject();
-                        out.name("path").value(node.path());
-                        json.member(out, "value", node.message());
-                        out.endObject();
-                    }
-                    out.endArray();
-                    if (!found.isLast()) {
-                        String where = search.where().stream()
-                                .map(condition -> "&where=" + TreeUrl.parameter(condition))
-                                .collect(Collectors.joining());
-                        out.name("next")
-                                .value(call.link("/v1/find?pattern=") + TreeUrl.parameter(search.pattern()) + where
-                                        + "&"
-                                        + TreeUrl.nextPage(
-                                                state.commit(), found.last().path(), PageRequest.first(limit)));
-                    }
-                })
-                .showing(state.commit());
-    }
-
-    /** Answers with one part of the search for {@code text} in the keys and values at {@code path} and below it. */
-    public static Reply search(HttpCall call) {
-        TreeState state = call.state();
-        Parameters parameters = call.parameters();
-        TextSearch search = new TextSearch(
-                parameters.required("text"),
-                Objects.requireNonNullElse(parameters.text("path"), "/"),
-                parameters.text("after"));
-        int limit = parameters.limit();
-        parameters.refuseOthers();
-        TextMatches part = state.search(search, limit);
-        return Reply.object(out -> {
-                    out.name("items").beginArray();
-                    for (TextMatches.Match match : part.items()) {
-                        out.beginObject();
-                        out.name("path").value(match.path());
-                        out.name("field").value(match.field());
-                        out.name("value").value(match.value());
-                        out.name("count").value(match.count());
-                        out.endObject();
-                    }
-                    out.endArray();
-                    out.name("searched").value(part.searched());
-                    String after = part.after();
-                    if (after != null) {
-                        out.name("after").value(after);
-                        out.name("next")
-                                .value(call.link("/v1/search?text=") + TreeUrl.parameter(search.text()) + "&path="
-                                        + TreeUrl.parameter(search.path()) + "&"
-                                        + TreeUrl.nextPage(state.commit(), after, PageRequest.first(limit)));
                     }
                 })
                 .showing(state.commit());

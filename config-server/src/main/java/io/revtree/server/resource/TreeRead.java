@@ -137,7 +137,7 @@ final class TreeRead {
     /** Writes a node of any size. */
     private void write(RawJsonWriter out, TreeJson json, Message node, boolean isPretty) throws IOException {
         if (isBinary) {
-            json.node(out, node);
+            json.value(out, node);
         } else {
             call.tree().codec().print(node, isPretty, out.rawValue());
         }

@@ -1,6 +1,5 @@
 package io.revtree.server.resource;
 
-import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.MergeChoice;
 import io.revtree.UnexpectedChangeException;
@@ -13,12 +12,13 @@ import io.revtree.server.http.Reply;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
-import io.revtree.service.json.SummaryJson;
+import io.revtree.service.bind.RecordType;
+import io.revtree.service.operation.WriteParameters;
 import io.revtree.service.request.Choices;
-import io.revtree.service.request.Passage;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.summary.ChangeSummary;
+import io.revtree.service.summary.Summary;
 import io.revtree.service.summary.TargetChanges;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -29,7 +29,7 @@ final class WriteCall {
 
     private final HttpCall call;
     private @Nullable String message;
-    private Choices choices = Choices.NONE;
+    private List<Choices.Decision> decisions = List.of();
     private boolean isAlwaysDryRun;
 
     WriteCall(HttpCall call) {
@@ -50,15 +50,10 @@ final class WriteCall {
             }
             message = text.text();
         }
-        JsonPart decisions = body == null ? null : body.member("decisions");
-        Parameters parameters = call.parameters();
-        choices = new Choices(
-                parameters.all("take"),
-                decisions == null
-                        ? List.of()
-                        : decisions.items().stream().map(WriteCall::decision).toList(),
-                parameters.text("onto"),
-                parameters.flag("in_advance"));
+        JsonPart decided = body == null ? null : body.member("decisions");
+        if (decided != null) {
+            decisions = decided.items().stream().map(WriteCall::decision).toList();
+        }
         return this;
     }
 
@@ -99,7 +94,7 @@ final class WriteCall {
                 return summarized(head, write, options);
             }
             Outcome outcome = head.write(write, options);
-            Reply reply = Reply.object(out -> call.json().outcomeMembers(out, outcome));
+            Reply reply = Reply.object(out -> call.json().members(out, outcome));
             Commit commit = outcome.commit();
             // A proposal has created nothing on the branch yet.
             return commit == null || outcome.proposal() != null
@@ -118,9 +113,9 @@ final class WriteCall {
         List<TargetChanges> targets =
                 summary == null ? List.of() : TargetChanges.of(call.tree(), head.branch(), changes);
         return Reply.object(out -> {
-            call.json().outcomeMembers(out, outcome.showing(changes.page(0, options.changesMax())));
+            call.json().members(out, outcome.showing(changes.page(0, options.changesMax())));
             if (summary != null) {
-                new SummaryJson(summary, targets, 0).write(out, call.json());
+                call.json().member(out, "summary", Summary.of(summary, targets, 0));
             }
         });
     }
@@ -128,18 +123,8 @@ final class WriteCall {
     /** Reads and checks the options, and passes them to a function that writes and answers. */
     Reply answer(BiFunction<TreeHead, WriteOptions, Reply> write) {
         Parameters parameters = call.parameters();
-        String expected = parameters.text("expect");
-        WriteOptions options = new WriteOptions(
-                message,
-                parameters.flag("dry_run") || isAlwaysDryRun,
-                expected == null ? null : ChangeId.parse(expected),
-                choices,
-                parameters.changesMax(),
-                parameters.text("result"),
-                parameters.flag("ignore_rules"),
-                parameters.flag("keep_violations"),
-                WriteOptions.deadlineOf(parameters.duration("confirm_within"), parameters.text("confirm_when_applied")),
-                Passage.of(parameters.flag("override"), parameters.flag("propose")));
+        WriteOptions options =
+                RecordType.create(WriteParameters.class, parameters::value).options(message, decisions, isAlwaysDryRun);
         call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();

@@ -1,6 +1,9 @@
 package io.revtree.service.access;
 
+import static io.revtree.service.bind.Adapter.LOWER_CASE;
+
 import io.revtree.Region.Extent;
+import io.revtree.service.bind.Bind;
 
 /**
  * The rights of a caller at one place of a branch, so that a front end offers only what may be done. A write is still judged by
@@ -12,4 +15,9 @@ import io.revtree.Region.Extent;
  * @param approve the share whose changes may be approved
  * @param protect the share that only a proposal changes
  */
-public record Allowed(Extent read, Extent write, Extent reveal, Extent approve, Extent protect) {}
+public record Allowed(
+        @Bind(LOWER_CASE) Extent read,
+        @Bind(LOWER_CASE) Extent write,
+        @Bind(LOWER_CASE) Extent reveal,
+        @Bind(LOWER_CASE) Extent approve,
+        @Bind(LOWER_CASE) Extent protect) {}

@@ -8,7 +8,6 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
-import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
@@ -16,25 +15,23 @@ import io.revtree.ConflictValue;
 import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
-import io.revtree.Reference;
-import io.revtree.RevisionId;
-import io.revtree.SchemaChange;
-import io.revtree.TransactionId;
 import io.revtree.Violation;
-import io.revtree.folder.FolderReport;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.bind.Adapter;
+import io.revtree.service.bind.Member;
+import io.revtree.service.bind.NextPage;
+import io.revtree.service.bind.RecordType;
 import io.revtree.service.json.TreeJson;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,27 +88,82 @@ record Answers(ReceivedSchemas schemas) {
                         .toList();
     }
 
-    static Commit commit(JsonElement element) {
-        JsonObject commit = element.getAsJsonObject();
-        return new Commit(
-                CommitId.parse(text(commit, "id")),
-                RevisionId.parse(text(commit, "revision")),
-                texts(commit, "parents").stream().map(CommitId::parse).toList(),
-                text(commit, "author"),
-                text(commit, "message"),
-                Instant.parse(text(commit, "time")),
-                number(commit, "sequence"),
-                TransactionId.parse(text(commit, "transaction")));
+    /** Reads a record from the members of an object. */
+    <R> R read(Class<R> type, JsonElement object) {
+        return RecordType.create(type, member -> component(member, object.getAsJsonObject()));
+    }
+
+    /** Reads each record in a list; none if the list is absent. */
+    <R> List<R> readAll(Class<R> type, JsonObject object, String name) {
+        return list(object, name, item -> read(type, item));
+    }
+
+    private @Nullable Object component(Member member, JsonObject object) {
+        Class<?> type = member.raw();
+        if (member.has(Adapter.INLINE)) {
+            boolean hasBegun = object.has(RecordType.of(type).members().get(0).name());
+            return hasBegun || !member.isNullable() ? read(type, object) : null;
+        }
+        JsonElement value = object.get(member.name());
+        if (value == null || type == NextPage.class) {
+            return absent(member);
+        } else if (type == List.class) {
+            return member.itemType() == Conflict.class
+                    ? conflicts(object)
+                    : value.getAsJsonArray().asList().stream()
+                            .map(item -> value(member, member.itemType(), item))
+                            .toList();
+        } else if (type == Map.class) {
+            Map<String, @Nullable Object> map = new LinkedHashMap<>();
+            value.getAsJsonObject()
+                    .asMap()
+                    .forEach((key, item) -> map.put(key, value(member, member.itemType(), item)));
+            return map;
+        }
+        return value(member, type, value);
+    }
+
+    private static @Nullable Object absent(Member member) {
+        Class<?> type = member.raw();
+        if (type == List.class || type == Map.class) {
+            return type == List.class ? List.of() : Map.of();
+        } else if (!member.has(Adapter.ADDED) && !member.mayBeAbsent()) {
+            throw new JsonParseException("the member " + member.name() + " is missing");
+        } else if (type == boolean.class) {
+            return false;
+        }
+        return type.isPrimitive() ? 0 : null;
+    }
+
+    private @Nullable Object value(Member member, Class<?> type, JsonElement value) {
+        if (type == boolean.class) {
+            return value.getAsBoolean();
+        } else if (type == int.class) {
+            return value.getAsInt();
+        } else if (type == long.class) {
+            return value.getAsLong();
+        } else if (type == Message.class) {
+            return node(value);
+        } else if (type == ConfigChange.class) {
+            return change(value.getAsJsonObject());
+        } else if (member.has(Adapter.SECONDS)) {
+            return Duration.ofMillis(Math.round(value.getAsDouble() * 1_000));
+        }
+        return RecordType.hasMembers(type) ? read(type, value) : member.parse(type, value.getAsString());
+    }
+
+    Commit commit(JsonElement commit) {
+        return read(Commit.class, commit);
     }
 
     /** Reads an object of commits by names. */
-    static SortedMap<String, Commit> commits(JsonElement element) {
+    SortedMap<String, Commit> commits(JsonElement element) {
         SortedMap<String, Commit> commits = new TreeMap<>();
         element.getAsJsonObject().asMap().forEach((name, commit) -> commits.put(name, commit(commit)));
         return commits;
     }
 
-    static List<LeafOrigin> origins(JsonObject blame) {
+    List<LeafOrigin> origins(JsonObject blame) {
         Map<String, Commit> commits = commits(member(blame, "commits"));
         return list(
                 blame,
@@ -140,16 +192,7 @@ record Answers(ReceivedSchemas schemas) {
     }
 
     FirstChanges changes(JsonObject answer) {
-        return new FirstChanges(
-                list(answer, "changes", this::change), (int) number(answer, "change_count"), schemaChanges(answer));
-    }
-
-    static List<SchemaChange> schemaChanges(JsonObject answer) {
-        return list(
-                answer,
-                "schema_changes",
-                change -> new SchemaChange(
-                        text(change, "text"), member(change, "weakens").getAsBoolean()));
+        return read(FirstChanges.class, answer);
     }
 
     List<Conflict> conflicts(JsonObject answer) {
@@ -195,85 +238,34 @@ record Answers(ReceivedSchemas schemas) {
                 member(value, "value").toString());
     }
 
-    static List<Violation> violations(JsonObject answer) {
-        return list(answer, "violations", Answers::violation);
-    }
-
-    static Violation violation(JsonObject violation) {
-        return new Violation(
-                text(violation, "path"),
-                text(violation, "field"),
-                text(violation, "rule"),
-                text(violation, "message"),
-                textOrNull(violation, "value"));
-    }
-
-    static Reference reference(JsonObject reference) {
-        return new Reference(text(reference, "path"), text(reference, "field"), text(reference, "target"));
+    List<Violation> violations(JsonObject answer) {
+        return readAll(Violation.class, answer, "violations");
     }
 
     /** Reads the changes that an answer shows, and all that would prevent their commit. */
     ConfigPreview preview(JsonObject answer) {
         String id = textOrNull(answer, "change_id");
+        FirstChanges changes = changes(answer);
         return new ConfigPreview(
-                changes(answer).shown(),
+                changes.shown(),
                 conflicts(answer),
                 violations(answer),
                 answer.has("violation_count") ? number(answer, "violation_count") : 0,
                 id == null ? null : ChangeId.parse(id),
-                schemaChanges(answer),
-                moves(answer));
+                changes.schema(),
+                changes.moves());
     }
 
-    private static Map<String, String> moves(JsonObject answer) {
-        return answer.get("moves") instanceof JsonObject moves
-                ? moves.keySet().stream().collect(Collectors.toMap(from -> from, from -> text(moves, from)))
-                : Map.of();
+    /** Returns the number of changes to ask for. The refusal of an unexpected change has all that the commit would change. */
+    static int changesToAsk(@Nullable ChangeId expect, int changesMax) {
+        return expect == null ? changesMax : Integer.MAX_VALUE;
     }
 
-    /** Reads the findings about a folder. */
-    FolderReport report(JsonObject answer) {
-        return new FolderReport(
-                FolderReport.Base.valueOf(text(answer, "base").toUpperCase(Locale.ROOT)),
-                commitIdOrNull(answer, "base_commit"),
-                list(answer, "drift", this::change),
-                texts(answer, "removals"),
-                texts(answer, "empty_patterns"),
-                commitIdOrNull(answer, "already_applied"),
-                answer.get("edited").getAsBoolean(),
-                answer.has("handed_over") ? texts(answer, "handed_over") : List.of());
-    }
-
-    static @Nullable CommitId commitIdOrNull(JsonObject object, String name) {
-        return object.has(name) ? CommitId.parse(text(object, name)) : null;
-    }
-
-    /** Reads the outcome of a write, with at most so many of its changes. */
-    Outcome outcome(JsonObject answer, int changesMax) {
-        Outcome.Kind kind = Outcome.Kind.valueOf(text(answer, "outcome").toUpperCase(Locale.ROOT));
-        boolean isCommitted = kind == Outcome.Kind.COMMITTED;
-        ConfigPreview all = preview(answer);
-        FirstChanges changes = isCommitted && changesMax == 0
-                ? FirstChanges.NONE
-                : new FirstChanges(
-                                all.changes(), (int) number(answer, "change_count"), all.schemaChanges(), all.moves())
-                        .page(0, changesMax);
-        return new Outcome(
-                kind,
-                isCommitted ? commit(answer) : null,
-                changes,
-                all.conflicts(),
-                all.violations(),
-                all.violationCount(),
-                all.changeId(),
-                answer.has("undone") ? commit(member(answer, "undone")) : null,
-                nodeOrNull(answer, "result"),
-                answer.has("deadline")
-                        ? RemoteConfirmations.read(member(answer, "deadline").getAsJsonObject())
-                        : null,
-                answer.has("proposal")
-                        ? RemoteProposals.read(member(answer, "proposal").getAsJsonObject())
-                        : null,
-                answer.has("relies_on") ? list(answer, "relies_on", RemoteConfirmations::read) : List.of());
+    /** Returns an outcome with at most so many of its changes. */
+    static Outcome shortened(Outcome outcome, int changesMax) {
+        return outcome.showing(
+                outcome.isCommitted() && changesMax == 0
+                        ? FirstChanges.NONE
+                        : outcome.changes().page(0, changesMax));
     }
 }

@@ -1,6 +1,9 @@
 package io.revtree.service.client;
 
 import com.google.protobuf.ByteString;
+import io.revtree.service.bind.RecordType;
+import io.revtree.service.operation.Operation;
+import io.revtree.service.operation.OperationType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -29,6 +32,24 @@ final class ApiRequest {
 
     static ApiRequest get(String route) {
         return new ApiRequest("GET", route);
+    }
+
+    /** Returns the request of an operation. A parameter in its path must need no escapes. */
+    static ApiRequest of(Operation<?> operation) {
+        OperationType type = new OperationType(operation.getClass());
+        Map<String, List<String>> parameters = RecordType.parameters(operation);
+        List<String> inPath = parameters.remove(type.pathParameter());
+        String path = type.served().path();
+        String route = inPath == null ? path : path.replace("{" + type.pathParameter() + "}", inPath.get(0));
+        ApiRequest request = new ApiRequest(type.served().method(), route);
+        parameters.forEach(request::withEach);
+        return request;
+    }
+
+    /** Adds the components of a record as parameters. */
+    ApiRequest withAll(Record parameters) {
+        RecordType.parameters(parameters).forEach(this::withEach);
+        return this;
     }
 
     /** Adds a parameter, unless its value is null. */

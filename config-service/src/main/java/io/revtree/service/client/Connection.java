@@ -4,6 +4,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.net.HttpsProxy;
+import io.revtree.service.operation.Operation;
+import io.revtree.service.operation.OperationType;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
@@ -64,6 +66,15 @@ final class Connection {
     /** Sends a request, and reads the JSON object of its answer. */
     <T> T json(ApiRequest request, Function<JsonObject, T> read) {
         return send(request, "application/json", response -> read.apply(answers.parse(text(body(response)))));
+    }
+
+    /** Lets the server run an operation, and returns its answer. */
+    @SuppressWarnings("unchecked") // the class is the operation's type argument
+    <A extends Record> A call(Operation<A> operation) {
+        Class<A> type = (Class<A>) new OperationType(operation.getClass()).answer();
+        return type.equals(Operation.NoContent.class)
+                ? send(ApiRequest.of(operation), "application/json", response -> type.cast(new Operation.NoContent()))
+                : json(ApiRequest.of(operation), answer -> answers.read(type, answer));
     }
 
     /**

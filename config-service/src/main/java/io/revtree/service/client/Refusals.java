@@ -125,7 +125,7 @@ record Refusals(String server, Answers answers) {
             }
             case VIOLATIONS ->
                 new RuleViolationException(
-                        Answers.violations(problem),
+                        answers.violations(problem),
                         Answers.number(problem, "violation_count"),
                         Objects.requireNonNullElse(Answers.textOrNull(problem, "remedy"), ""));
             case UNEXPECTED_CHANGE ->

@@ -186,10 +186,10 @@ final class RemoteFeed implements Feed {
             JsonObject data = answers.parse(event.data());
             List<ConfigChange> changes = answers.changes(data).shown();
             return event.name().equals("commit")
-                    ? new WatchEvent.Changed(Answers.commit(data), null, changes)
+                    ? new WatchEvent.Changed(answers.commit(data), null, changes)
                     : new WatchEvent.Changed(
-                            Answers.commit(Answers.member(data, "to_commit")),
-                            Answers.commit(Answers.member(data, "from_commit")),
+                            answers.commit(Answers.member(data, "to_commit")),
+                            answers.commit(Answers.member(data, "from_commit")),
                             changes);
         }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.revtree.FieldPath;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
@@ -32,8 +33,7 @@ final class RemoteHead extends RemoteState implements TreeHead {
 
     @Override
     public Outcome write(Write write, WriteOptions options) {
-        return connection.json(
-                requests.of(write, options, branch), answer -> answers.outcome(answer, options.changesMax()));
+        return connection.json(requests.of(write, options, branch), answer -> outcome(answer, options));
     }
 
     @Override
@@ -49,7 +49,11 @@ final class RemoteHead extends RemoteState implements TreeHead {
     private FolderOutcome send(String route, Folder folder, ApplyOptions how, WriteOptions options) {
         return connection.json(
                 requests.of(route, folder, how, options, branch),
-                answer -> new FolderOutcome(answers.outcome(answer, options.changesMax()), answers.report(answer)));
+                answer -> new FolderOutcome(outcome(answer, options), answers.read(FolderReport.class, answer)));
+    }
+
+    private Outcome outcome(JsonObject answer, WriteOptions options) {
+        return Answers.shortened(answers.read(Outcome.class, answer), options.changesMax());
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
+import io.revtree.Violation;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.NodeReader;
@@ -54,7 +55,7 @@ record RemoteReveals(RemoteState state, Unrevealed unrevealed) implements NodeRe
     private void note(@Nullable JsonElement named) {
         if (named != null) {
             JsonObject all = named.getAsJsonObject();
-            unrevealed.add(Answers.list(all, "values", Answers::violation), Answers.number(all, "count"));
+            unrevealed.add(state.answers.readAll(Violation.class, all, "values"), Answers.number(all, "count"));
         }
     }
 }

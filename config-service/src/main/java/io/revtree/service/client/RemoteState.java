@@ -12,6 +12,7 @@ import io.revtree.LogQuery;
 import io.revtree.PageRequest;
 import io.revtree.Reference;
 import io.revtree.Schema;
+import io.revtree.Violation;
 import io.revtree.Violations;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.ChildSummary;
@@ -21,6 +22,9 @@ import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
 import io.revtree.service.Unrevealed;
+import io.revtree.service.operation.TreeOperations.FindNodes;
+import io.revtree.service.operation.TreeOperations.NodePage;
+import io.revtree.service.operation.TreeOperations.SearchText;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
@@ -59,7 +63,7 @@ class RemoteState implements TreeState {
     RemoteState(Connection connection, Answers answers, JsonObject state) {
         this.connection = connection;
         this.answers = answers;
-        this.commit = Answers.commit(Answers.member(state, "commit"));
+        this.commit = answers.commit(Answers.member(state, "commit"));
         this.schema = answers.schemas().named(state);
     }
 
@@ -179,53 +183,38 @@ class RemoteState implements TreeState {
                     new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> schema.secretFields());
             ValueFilter unused = new ValueFilter(search.where(), schema.typesOf(search.pattern()), schema, codec);
         }
+        String at = commit.id().toString();
         return pages(
-                (@Nullable FoundNode last) -> read("find", null)
-                        .with("pattern", search.pattern())
-                        .withEach("where", search.where())
-                        .with("after", last == null ? search.after() : last.path()),
-                page -> Answers.list(
-                        page,
-                        "items",
-                        item -> new FoundNode(
-                                Answers.text(item, "path"), answers.node(Answers.member(item, "value")))));
+                (@Nullable FoundNode last) -> ApiRequest.of(new FindNodes(
+                        search.pattern(), search.where(), at, last == null ? search.after() : last.path(), 0, false)),
+                page -> answers.read(NodePage.class, page).items());
     }
 
     @Override
     public TextMatches search(TextSearch search, int limit) {
-        return connection.json(
-                read("search", search.path())
-                        .with("text", search.text())
-                        .with("after", search.after())
-                        .with("limit", limit),
-                part -> new TextMatches(
-                        Answers.list(
-                                part,
-                                "items",
-                                item -> new TextMatches.Match(
-                                        Answers.text(item, "path"),
-                                        Answers.text(item, "field"),
-                                        Answers.text(item, "value"),
-                                        (int) Answers.number(item, "count"))),
-                        (int) Answers.number(part, "searched"),
-                        part.has("after") ? Answers.text(part, "after") : null));
+        return connection
+                .call(new SearchText(search.text(), search.path(), commit.id().toString(), search.after(), limit))
+                .matches();
     }
 
     @Override
     public void checkRules(Violations out) {
-        forEach(read("violations", null), "violations", item -> out.add(Answers.violation(item)));
+        forEach(read("violations", null), "violations", item -> out.add(answers.read(Violation.class, item)));
     }
 
     @Override
     public void referencesTo(String path, int limit, Consumer<Reference> out) {
-        forEach(read("references", path).with("limit", limit), "to", item -> out.accept(Answers.reference(item)));
+        forEach(
+                read("references", path).with("limit", limit),
+                "to",
+                item -> out.accept(answers.read(Reference.class, item)));
     }
 
     @Override
     public List<Reference> referencesFrom(String path) {
         return connection.json(
                 read("references", path).flag("outgoing", true),
-                answer -> Answers.list(answer, "from", Answers::reference));
+                answer -> answers.readAll(Reference.class, answer, "from"));
     }
 
     @Override
@@ -254,7 +243,7 @@ class RemoteState implements TreeState {
         return pages(
                 (@Nullable JsonObject before, @Nullable Commit last) ->
                         log(query, before == null ? commit.id().toString() : nextCommit(before)),
-                page -> Answers.list(page, "commits", Answers::commit));
+                page -> Answers.list(page, "commits", answers::commit));
     }
 
     @Override
@@ -282,13 +271,13 @@ class RemoteState implements TreeState {
     public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
         return connection.json(
                 read("blame", path).flag("first_parent", isFirstParent).flag("cleared", hasCleared),
-                answer -> Answers.commits(Answers.member(answer, "fields")));
+                answer -> answers.commits(Answers.member(answer, "fields")));
     }
 
     @Override
     public List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent) {
         ApiRequest request = read("blame", path).flag("first_parent", isFirstParent);
-        return connection.json(request.with("field", field), Answers::origins);
+        return connection.json(request.with("field", field), answers::origins);
     }
 
     /** Returns the items of all pages, for a route whose pages continue after their last item. */

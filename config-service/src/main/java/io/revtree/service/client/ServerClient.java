@@ -11,6 +11,7 @@ import io.revtree.Divergence;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
+import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Comparison;
@@ -20,6 +21,8 @@ import io.revtree.service.Proposals;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
+import io.revtree.service.operation.TreeOperations.GetDivergence;
+import io.revtree.service.operation.TreeOperations.KeepExport;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -29,7 +32,6 @@ import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.StoreException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,8 +121,8 @@ public final class ServerClient implements TreeService, AutoCloseable {
             JsonElement mergeBase = members.get("merge_base");
             return new Comparison(
                     action -> diff.forEach("changes", change -> action.accept(answers.change(answers.object(change)))),
-                    mergeBase == null ? null : Answers.commit(mergeBase),
-                    Answers.schemaChanges(members));
+                    mergeBase == null ? null : answers.commit(mergeBase),
+                    answers.readAll(SchemaChange.class, members, "schema_changes"));
         });
     }
 
@@ -190,7 +192,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
         ApiRequest request = ApiRequest.get(route(kind))
                 .with("begins", begins.isEmpty() ? null : begins)
                 .with("limit", limit == Integer.MAX_VALUE ? null : limit);
-        return checked().json(request, Answers::commits);
+        return checked().json(request, answers::commits);
     }
 
     @Override
@@ -202,38 +204,21 @@ public final class ServerClient implements TreeService, AutoCloseable {
     @Override
     public Divergence divergence(String revision, String base) {
         return checked()
-                .json(
-                        ApiRequest.get("/v1/divergence").with("rev", revision).with("base", base),
-                        answer -> Answers.list(
-                                        answer,
-                                        "items",
-                                        item -> new Divergence(
-                                                (int) Answers.number(item, "ahead"),
-                                                (int) Answers.number(item, "behind"),
-                                                Answers.member(item, "ahead_exact")
-                                                        .getAsBoolean(),
-                                                Answers.member(item, "behind_exact")
-                                                        .getAsBoolean()))
-                                .get(0));
+                .call(new GetDivergence(List.of(revision), base))
+                .items()
+                .get(0)
+                .divergence();
     }
 
     @Override
     public List<DeletedBranch> deletedBranches() {
-        return checked()
-                .json(
-                        ApiRequest.get("/v1/deleted-branches"),
-                        answer -> Answers.list(
-                                answer,
-                                "items",
-                                item -> new DeletedBranch(
-                                        Answers.text(item, "name"),
-                                        Answers.commit(Answers.member(item, "commit")),
-                                        Instant.parse(Answers.text(item, "until")))));
+        ApiRequest request = ApiRequest.get("/v1/deleted-branches");
+        return checked().json(request, answer -> answers.readAll(DeletedBranch.class, answer, "items"));
     }
 
     @Override
     public Commit setRef(RefKind kind, String name, @Nullable String revision, RefCondition condition) {
-        return checked().json(writing("PUT", kind, name, condition).with("at", revision), Answers::commit);
+        return checked().json(writing("PUT", kind, name, condition).with("at", revision), answers::commit);
     }
 
     @Override
@@ -262,7 +247,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public Proposals proposals() {
-        return new RemoteProposals(checked(), answers);
+        return new RemoteProposals(checked());
     }
 
     @Override
@@ -277,18 +262,14 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
-        return connection.json(
-                new ApiRequest("POST", "/v1/exports")
-                        .with("name", folder)
-                        .with("rev", revision)
-                        .withEach("pattern", patterns)
-                        .withEach("previous_pattern", previous),
-                answer -> answer.get("kept").getAsBoolean());
+        return connection
+                .call(new KeepExport(folder, revision, patterns, previous))
+                .isKept();
     }
 
     @Override
     public Reconcilers reconcilers() {
-        return new RemoteReconcilers(checked(), answers);
+        return new RemoteReconcilers(checked());
     }
 
     @Override

@@ -9,10 +9,10 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.json.FolderJson;
 import io.revtree.service.json.TreeJson;
+import io.revtree.service.operation.WriteParameters;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
-import io.revtree.service.request.Passage;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
@@ -29,41 +29,23 @@ import java.util.Locale;
 record WriteRequests(JsonCodec codec) {
 
     ApiRequest of(Write write, WriteOptions options, String branch) {
-        // The refusal of an unexpected change has all that the commit would change.
-        int changesMax = options.expect() == null ? options.changesMax() : Integer.MAX_VALUE;
-        return with(route(write), options, branch, changesMax).body(body(options, out -> {
-            if (write instanceof Write.Edits edits) {
-                edits(out, edits);
-            }
-        }));
+        int changes = Answers.changesToAsk(options.expect(), options.changesMax());
+        return route(write)
+                .withAll(WriteParameters.of(branch, options, changes))
+                .body(body(options, out -> {
+                    if (write instanceof Write.Edits edits) {
+                        edits(out, edits);
+                    }
+                }));
     }
 
     /** Returns the request that applies a folder. Its dry run is a plan, which a reader may ask for. */
     ApiRequest of(String route, Folder folder, ApplyOptions how, WriteOptions options, String branch) {
         // The number of changes also bounds the drift and the removals, and a report has all of them.
-        return with(post(route), options, branch, Integer.MAX_VALUE)
-                .flag("prune", how.prunes())
-                .flag("exact", how.isExact())
-                .flag("allow_empty", how.allowsEmpty())
-                .with("planned_at", how.plannedAt() < 0 ? null : how.plannedAt())
+        return post(route)
+                .withAll(WriteParameters.of(branch, options, Integer.MAX_VALUE))
+                .withAll(how)
                 .body(body(options, out -> FolderJson.folderMembers(out, folder, codec)));
-    }
-
-    private static ApiRequest with(ApiRequest request, WriteOptions options, String branch, int changesMax) {
-        Choices choices = options.choices();
-        return RemoteConfirmations.with(request, options.deadline())
-                .with("branch", branch)
-                .flag("dry_run", options.isDryRun())
-                .flag("ignore_rules", options.ignoresRules())
-                .flag("keep_violations", options.keepsViolations())
-                .flag("propose", options.passage() == Passage.PROPOSAL)
-                .flag("override", options.passage() == Passage.OVERRIDE)
-                .with("expect", options.expect())
-                .with("changes", changesMax)
-                .with("result", options.result())
-                .withEach("take", choices.take())
-                .with("onto", choices.onto())
-                .flag("in_advance", choices.isInAdvance());
     }
 
     private static ApiRequest route(Write write) {

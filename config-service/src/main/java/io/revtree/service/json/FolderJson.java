@@ -4,11 +4,9 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
-import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.folder.Folder;
-import io.revtree.folder.FolderReport;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.service.TreeState;
@@ -16,10 +14,9 @@ import io.revtree.service.TypedPath;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
-/** The JSON of a folder, as requests and saved plans have it, and of the report about one. */
+/** The JSON of a folder, as requests and saved plans have it. */
 public final class FolderJson {
 
     private FolderJson() {}
@@ -86,39 +83,5 @@ public final class FolderJson {
                 exportedPatterns == null
                         ? patterns
                         : exportedPatterns.items().stream().map(JsonPart::text).toList());
-    }
-
-    /**
-     * Writes the members of a report into an open object.
-     *
-     * @param out the writer
-     * @param report the report
-     * @param json the writer of changes
-     * @param max the greatest number of entries in {@code drift} and in {@code removals}
-     * @throws IOException if the writer fails
-     */
-    public static void reportMembers(JsonWriter out, FolderReport report, TreeJson json, int max) throws IOException {
-        out.name("base").value(report.base().name().toLowerCase(Locale.ROOT));
-        CommitId base = report.baseCommit();
-        if (base != null) {
-            out.name("base_commit").value(base.toString());
-        }
-        out.name("edited").value(report.isEdited());
-        out.name("drift_count").value(report.drift().size());
-        out.name("drift").beginArray();
-        for (ConfigChange change : report.drift().stream().limit(max).toList()) {
-            json.change(out, change);
-        }
-        out.endArray();
-        out.name("removal_count").value(report.removals().size());
-        TreeJson.texts(out, "removals", report.removals().stream().limit(max).toList());
-        TreeJson.texts(out, "empty_patterns", report.emptyPatterns());
-        if (!report.handedOver().isEmpty()) {
-            TreeJson.texts(out, "handed_over", report.handedOver());
-        }
-        CommitId applied = report.alreadyApplied();
-        if (applied != null) {
-            out.name("already_applied").value(applied.toString());
-        }
     }
 }

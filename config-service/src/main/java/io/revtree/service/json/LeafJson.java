@@ -68,6 +68,6 @@ public final class LeafJson {
             out.endObject();
         }
         out.endArray();
-        TreeJson.commits(out.name("commits"), commits);
+        TreeJson.PLAIN.member(out, "commits", commits);
     }
 }

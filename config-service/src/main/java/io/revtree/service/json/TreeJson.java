@@ -3,9 +3,7 @@ package io.revtree.service.json;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.revtree.ChangeId;
 import io.revtree.Commit;
-import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
 import io.revtree.ConflictValue;
@@ -13,19 +11,21 @@ import io.revtree.SchemaChange;
 import io.revtree.Violation;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.service.FirstChanges;
-import io.revtree.service.Outcome;
-import io.revtree.service.Proposal;
 import io.revtree.service.RepeatedNodes;
 import io.revtree.service.TreeService;
-import io.revtree.status.DeadlineStatus;
+import io.revtree.service.bind.Adapter;
+import io.revtree.service.bind.Member;
+import io.revtree.service.bind.NextPage;
+import io.revtree.service.bind.RecordType;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writer of the JSON of answers. Each message is written by its own schema. Thread-safe. */
+/** Writer of the JSON of answers. A record is written by its {@link RecordType}, and a message by its own schema. Thread-safe. */
 public final class TreeJson {
 
     /** The released meanings of the member {@code fields} of a change. They differ within protobuf's own messages. */
@@ -44,6 +44,11 @@ public final class TreeJson {
         void write(JsonWriter out, Message node) throws IOException;
     }
 
+    /** The writer of values that have no nodes. */
+    public static final TreeJson PLAIN = new TreeJson((out, node) -> {
+        throw new IllegalStateException("a node needs the schemas of a tree");
+    });
+
     private final NodeWriter nodes;
 
     /** The service that finds the leaves of changes; null if they are left out. */
@@ -61,136 +66,82 @@ public final class TreeJson {
         this.tree = null;
     }
 
-    /** Writes a node. */
-    public void node(JsonWriter out, Message message) throws IOException {
-        nodes.write(out, message);
-    }
-
-    /** Writes a node as a member, unless it is null. */
-    public void member(JsonWriter out, String name, @Nullable Message message) throws IOException {
-        if (message != null) {
-            node(out.name(name), message);
+    /** Writes a member, unless its value is null. */
+    public void member(JsonWriter out, String name, @Nullable Object value) throws IOException {
+        if (value != null) {
+            value(out.name(name), value);
         }
     }
 
-    /** Writes a commit without its changes. */
-    public static void commit(JsonWriter out, Commit commit) throws IOException {
-        out.beginObject();
-        commitMembers(out, commit);
-        out.endObject();
+    /** Writes the members of a record into an open object. The URL of a next page is left to the server. */
+    @SuppressWarnings("unchecked") // the member has the type of the items
+    public void members(JsonWriter out, Object record) throws IOException {
+        for (Member member : RecordType.of(record.getClass()).members()) {
+            Object value = member.inJsonOf(record);
+            if (value == null || value instanceof NextPage) {
+                continue;
+            }
+            if (member.has(Adapter.INLINE)) {
+                members(out, value);
+            } else if (value instanceof List && member.itemType() == Conflict.class) {
+                conflicts(out, (List<Conflict>) value);
+            } else {
+                value(out.name(member.name()), adapted(member, value));
+            }
+        }
+    }
+
+    private static Object adapted(Member member, Object value) {
+        if (member.has(Adapter.SECONDS)) {
+            return BigDecimal.valueOf(((Duration) value).plusNanos(999_999).toMillis(), 3);
+        } else if (member.has(Adapter.SORTED)) {
+            return new TreeMap<>((Map<?, ?>) value);
+        }
+        return value instanceof Enum || value instanceof Duration ? member.text(value) : value;
+    }
+
+    /** Writes a record, a node, a list, a map or a single value. */
+    public void value(JsonWriter out, Object value) throws IOException {
+        if (value instanceof Boolean flag) {
+            out.value(flag);
+        } else if (value instanceof Number number) {
+            out.value(number);
+        } else if (value instanceof Message node) {
+            nodes.write(out, node);
+        } else if (value instanceof List<?> items) {
+            out.beginArray();
+            for (Object item : items) {
+                value(out, item);
+            }
+            out.endArray();
+        } else if (value instanceof Map<?, ?> map) {
+            out.beginObject();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                member(out, entry.getKey().toString(), entry.getValue());
+            }
+            out.endObject();
+        } else if (value instanceof ConfigChange change) {
+            changeMembers(out.beginObject(), change, FieldNames.PROTO);
+            out.endObject();
+        } else if (RecordType.hasMembers(value.getClass())) {
+            members(out.beginObject(), value);
+            out.endObject();
+        } else {
+            out.value(value.toString());
+        }
     }
 
     /** Writes a commit with its changes. */
     public void commit(JsonWriter out, Commit commit, FirstChanges changes) throws IOException {
         out.beginObject();
-        commitMembers(out, commit);
-        changes(out, changes);
+        members(out, commit);
+        members(out, changes);
         out.endObject();
-    }
-
-    /** Writes an object of commits by names. */
-    public static void commits(JsonWriter out, Map<String, Commit> commits) throws IOException {
-        out.beginObject();
-        for (Map.Entry<String, Commit> each : commits.entrySet()) {
-            commit(out.name(each.getKey()), each.getValue());
-        }
-        out.endObject();
-    }
-
-    /** Writes the members of a commit into an open object. */
-    public static void commitMembers(JsonWriter out, Commit commit) throws IOException {
-        out.name("id").value(commit.id().toString());
-        texts(out, "parents", commit.parents().stream().map(CommitId::toString).toList());
-        out.name("author").value(commit.author());
-        out.name("message").value(commit.message());
-        out.name("time").value(commit.time().toString());
-        out.name("sequence").value(commit.sequence());
-        out.name("revision").value(commit.revision().toString());
-        out.name("transaction").value(commit.transactionId().toString());
-    }
-
-    /** Writes the members of an outcome into an open object. */
-    public void outcomeMembers(JsonWriter out, Outcome outcome) throws IOException {
-        Commit made = outcome.commit();
-        if (made == null) {
-            out.name("committed").value(false);
-        } else {
-            commitMembers(out, made);
-        }
-        out.name("outcome").value(outcome.kind().name().toLowerCase(Locale.ROOT));
-        changes(out, outcome.changes());
-        if (made == null) {
-            conflicts(out, outcome.conflicts());
-        }
-        if (outcome.kind() == Outcome.Kind.PREVIEWED) {
-            violations(out, outcome.violations(), outcome.violationCount());
-        }
-        changeId(out, outcome.changeId());
-        Commit undone = outcome.undone();
-        if (undone != null) {
-            commit(out.name("undone"), undone);
-        }
-        member(out, "result", outcome.result());
-        DeadlineStatus deadline = outcome.deadline();
-        if (deadline != null) {
-            DeadlineJson.status(out.name("deadline"), deadline);
-        }
-        if (!outcome.reliesOn().isEmpty()) {
-            DeadlineJson.array(out.name("relies_on"), outcome.reliesOn());
-        }
-        Proposal proposal = outcome.proposal();
-        if (proposal != null) {
-            ProposalJson.proposal(out.name("proposal"), proposal);
-        }
-    }
-
-    /** Writes the member {@code change_id}, unless the id is null. */
-    public static void changeId(JsonWriter out, @Nullable ChangeId id) throws IOException {
-        if (id != null) {
-            out.name("change_id").value(id.toString());
-        }
     }
 
     /** Writes the member {@code schema_changes}, unless there are none. */
     public static void schemaChanges(JsonWriter out, List<SchemaChange> changes) throws IOException {
-        if (!changes.isEmpty()) {
-            out.name("schema_changes").beginArray();
-            for (SchemaChange change : changes) {
-                out.beginObject().name("text").value(change.text());
-                out.name("weakens").value(change.weakens()).endObject();
-            }
-            out.endArray();
-        }
-    }
-
-    /** Writes the members {@code schema_changes}, {@code moves}, {@code change_count} and {@code changes}. */
-    public void changes(JsonWriter out, FirstChanges changes) throws IOException {
-        schemaChanges(out, changes.schema());
-        if (!changes.moves().isEmpty()) {
-            out.name("moves").beginObject();
-            for (Map.Entry<String, String> move : new TreeMap<>(changes.moves()).entrySet()) {
-                out.name(move.getKey()).value(move.getValue());
-            }
-            out.endObject();
-        }
-        out.name("change_count").value(changes.count());
-        changes(out, changes.shown());
-    }
-
-    /** Writes the member {@code changes}. */
-    public void changes(JsonWriter out, List<ConfigChange> changes) throws IOException {
-        out.name("changes").beginArray();
-        for (ConfigChange change : changes) {
-            change(out, change);
-        }
-        out.endArray();
-    }
-
-    /** Writes a change. */
-    public void change(JsonWriter out, ConfigChange change) throws IOException {
-        out.beginObject();
-        changeMembers(out, change, FieldNames.PROTO);
-        out.endObject();
+        PLAIN.member(out, "schema_changes", changes.isEmpty() ? null : changes);
     }
 
     /** Writes the members of a change into an open object. */
@@ -274,38 +225,11 @@ public final class TreeJson {
     /** Writes the members {@code violation_count} and {@code violations}. */
     public static void violations(JsonWriter out, List<Violation> first, long count) throws IOException {
         out.name("violation_count").value(count);
-        out.name("violations").beginArray();
-        for (Violation violation : first) {
-            violation(out, violation);
-        }
-        out.endArray();
-    }
-
-    /**
-     * Writes a violation. Its value is a text, since a long one is cut short.
-     *
-     * @param out the writer
-     * @param violation the violation
-     * @throws IOException if the writer fails
-     */
-    public static void violation(JsonWriter out, Violation violation) throws IOException {
-        out.beginObject();
-        out.name("path").value(violation.path());
-        out.name("field").value(violation.field());
-        out.name("rule").value(violation.rule());
-        out.name("message").value(violation.message());
-        if (violation.value() != null) {
-            out.name("value").value(violation.value());
-        }
-        out.endObject();
+        PLAIN.member(out, "violations", first);
     }
 
     /** Writes a list of texts as a member. */
     public static void texts(JsonWriter out, String name, List<String> texts) throws IOException {
-        out.name(name).beginArray();
-        for (String text : texts) {
-            out.value(text);
-        }
-        out.endArray();
+        PLAIN.member(out, name, texts);
     }
 }

@@ -6,6 +6,7 @@ import io.revtree.service.FirstChanges;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.TreeService;
+import io.revtree.service.bind.Bind;
 import io.revtree.status.ReconcilerStatus;
 import java.util.List;
 import java.util.function.Predicate;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param moved the targets that are removed and then added under another path; the other two numbers lack them
  */
-public record TargetChanges(String reconciler, int removed, int added, int moved) {
+public record TargetChanges(@Bind(name = "name") String reconciler, int removed, int added, int moved) {
 
     /** Returns the numbers for the landing of a proposal; none if it has ended. */
     public static List<TargetChanges> of(TreeService tree, Review review) {

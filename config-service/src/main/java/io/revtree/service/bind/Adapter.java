@@ -1,0 +1,32 @@
+package io.revtree.service.bind;
+
+/** A named treatment of a member. Most of those for answers preserve a released spelling. */
+public enum Adapter {
+
+    /** The parameter must be given, and must not be empty. */
+    REQUIRED,
+    /** The parameter is the size of a page: 1 to 1,000, by default 100. */
+    PAGE_LIMIT,
+    /** The parameter is the number of changes to show, or {@code all}. It is 1,000 by default, and always in gRPC. */
+    CHANGE_LIMIT,
+
+    /** The members of the value stand in its owner. In protobuf they stay in their own message if a {@link Bind#field} is named. */
+    INLINE,
+    /** JSON has the constant in lower case. */
+    LOWER_CASE,
+    /** JSON has the duration as a number of seconds, rounded up to milliseconds, so that it is zero only when the time is over. */
+    SECONDS,
+    /** JSON has the map in the order of its keys. */
+    SORTED,
+    /** JSON lacks the list or map if it is empty. */
+    OMIT_EMPTY,
+    /** Protobuf has the changes with their leaves, as JSON always has. */
+    WITH_LEAVES,
+    /** The server of an earlier release lacks the number or flag, which a client then reads as zero or false. */
+    ADDED,
+
+    /** JSON lacks the member. */
+    NO_JSON,
+    /** Protobuf lacks the member. */
+    NO_PROTO
+}

@@ -1,0 +1,232 @@
+package io.revtree.service.operation;
+
+import static io.revtree.service.access.Identity.Ceiling.ADMIN;
+import static io.revtree.service.access.Identity.Ceiling.READ;
+import static io.revtree.service.access.Identity.Ceiling.WRITE;
+import static io.revtree.service.bind.Adapter.CHANGE_LIMIT;
+import static io.revtree.service.bind.Adapter.INLINE;
+import static io.revtree.service.bind.Adapter.NO_PROTO;
+import static io.revtree.service.bind.Adapter.PAGE_LIMIT;
+import static io.revtree.service.bind.Adapter.REQUIRED;
+import static io.revtree.service.bind.Adapter.WITH_LEAVES;
+
+import io.revtree.ConfigChange;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Mark;
+import io.revtree.service.Marks;
+import io.revtree.service.Page;
+import io.revtree.service.bind.Bind;
+import io.revtree.service.bind.NextPage;
+import io.revtree.service.request.RequestException;
+import io.revtree.status.Arrival;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import io.revtree.status.Unsent;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on the reconcilers of the tree, in whichever process these run. */
+public interface ReconcilerOperations {
+
+    /**
+     * Returns the status of each reconciler.
+     *
+     * @param path adds the marks of this path, which the caller knows to exist
+     * @param child adds the marks of at most 200 children of the path, each as the last segment of its own
+     */
+    @Served(rpc = "ListReconcilers", method = "GET", path = "/v1/reconcilers", role = READ)
+    record ListReconcilers(@Nullable String path, List<String> child) implements Operation<ReconcilerList> {
+        @Override
+        public ReconcilerList run(Context call) {
+            if (path == null ? !child.isEmpty() : path.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "path is missing; give the node or container whose marks are wanted");
+            }
+            Marks wanted = path == null ? null : new Marks(path, child);
+            Reconcilers all = call.tree().reconcilers();
+            List<ListedReconciler> items = all.list().stream()
+                    .map(status -> new ListedReconciler(status, wanted == null ? null : wanted.of(all, status)))
+                    .toList();
+            return new ReconcilerList(Instant.now(), items);
+        }
+    }
+
+    /**
+     * All reconcilers.
+     *
+     * @param now the time of the server, from which a client counts ages
+     */
+    record ReconcilerList(
+            @Bind(NO_PROTO) Instant now,
+            @Bind(field = "reconcilers") List<ListedReconciler> items) {}
+
+    /**
+     * A reconciler in a list.
+     *
+     * @param marks the marks of the paths that its pattern reaches; null unless the request has a path
+     */
+    record ListedReconciler(
+            @Bind(INLINE) ReconcilerStatus status, @Nullable List<Mark> marks) {}
+
+    /** Returns the status of one reconciler. */
+    @Served(rpc = "GetReconciler", method = "GET", path = "/v1/reconcilers/{name}", role = READ)
+    record GetReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
+        @Override
+        public ReconcilerStatus run(Context call) {
+            return call.tree().reconcilers().status(name);
+        }
+    }
+
+    /**
+     * Returns one page of the targets of a reconciler, in the order of their paths.
+     *
+     * @param below selects the targets at or below this path
+     * @param pending whether applied targets are left out
+     * @param after the path after which the page begins
+     */
+    @Served(rpc = "ListTargets", method = "GET", path = "/v1/reconcilers/{name}/targets", role = READ)
+    record ListTargets(
+            @Bind(REQUIRED) String name,
+            @Bind(otherwise = "/") String below,
+            boolean pending,
+            @Nullable String after,
+            @Bind(PAGE_LIMIT) int limit)
+            implements Operation<TargetPage> {
+        @Override
+        public TargetPage run(Context call) {
+            TargetQuery query = new TargetQuery(below, pending, after, limit);
+            Page<TargetStatus> page = Page.ofTargets(call.tree().reconcilers(), name, query);
+            return new TargetPage(
+                    page.items(),
+                    page.isLast() ? null : new NextPage(null, page.last().path()));
+        }
+    }
+
+    /** One page of targets. */
+    record TargetPage(
+            @Bind(field = "targets") List<TargetStatus> items,
+            @Nullable NextPage next) implements NextPage.Paged {}
+
+    /** Returns a target with the changes that it has not got yet. */
+    @Served(rpc = "GetTarget", method = "GET", path = "/v1/reconcilers/{name}/target", role = READ)
+    record GetTarget(
+            @Bind(REQUIRED) String name,
+            @Bind(REQUIRED) String path,
+            @Bind(CHANGE_LIMIT) int changes) implements Operation<TargetDetails> {
+        @Override
+        public TargetDetails run(Context call) {
+            Reconcilers all = call.tree().reconcilers();
+            TargetStatus target = all.target(name, path);
+            if (target == null) {
+                throw new ReconcilerException(
+                        FaultKind.NOT_FOUND,
+                        path + " is not a target of the reconciler " + name + "; give an existing node of "
+                                + all.status(name).pattern());
+            }
+            Unsent unsent = all.unsent(name, path);
+            FirstChanges first = FirstChanges.of(unsent.changes(), changes);
+            List<String> reads = unsent.changedReads();
+            return new TargetDetails(target, first.count(), first.shown(), reads.size(), Page.first(reads, changes));
+        }
+    }
+
+    /**
+     * A target, and the difference between its applied state and the newest one.
+     *
+     * @param changes the first changes of its node and of those below it
+     * @param changedReads the first paths outside of the target that its last call read, and that have changed
+     */
+    record TargetDetails(
+            @Bind(value = INLINE, field = "target") TargetStatus target,
+            int changeCount,
+            @Bind(WITH_LEAVES) List<ConfigChange> changes,
+            int changedReadCount,
+            List<String> changedReads) {}
+
+    /**
+     * Returns how far commits have arrived at the targets of a reconciler.
+     *
+     * @param rev 1 to 100 revisions
+     */
+    @Served(rpc = "ListArrivals", method = "GET", path = "/v1/reconcilers/{name}/arrivals", role = READ)
+    record ListArrivals(@Bind(REQUIRED) String name, List<String> rev) implements Operation<ArrivalList> {
+
+        public static final int REVISIONS_MAX = 100;
+
+        @Override
+        public ArrivalList run(Context call) {
+            if (rev.isEmpty() || rev.size() > REVISIONS_MAX) {
+                throw RequestException.malformed("give rev 1 to " + REVISIONS_MAX + " times, not " + rev.size());
+            }
+            List<Arrival> all = call.tree().reconcilers().arrivals(name, rev);
+            return new ArrivalList(IntStream.range(0, all.size())
+                    .mapToObj(i -> new ListedArrival(rev.get(i), all.get(i)))
+                    .toList());
+        }
+    }
+
+    /** One arrival for each revision, in their order. */
+    record ArrivalList(@Bind(field = "arrivals") List<ListedArrival> items) {}
+
+    /** The arrival of a revision. */
+    record ListedArrival(
+            @Bind(NO_PROTO) String rev, @Bind(INLINE) Arrival arrival) {}
+
+    /**
+     * Makes targets due at once.
+     *
+     * @param path a target or a node above targets; applied ones are called again too
+     * @param all instead of a path: all targets that have failed or drifted
+     */
+    @Served(rpc = "RetryTargets", method = "POST", path = "/v1/reconcilers/{name}/retry", role = WRITE)
+    record RetryTargets(
+            @Bind(REQUIRED) String name, @Nullable String path, boolean all) implements Operation<RetryCount> {
+        @Override
+        public RetryCount run(Context call) {
+            if (all == (path != null)) {
+                throw new IllegalArgumentException("give either path or all");
+            }
+            Reconcilers reconcilers = call.tree().reconcilers();
+            return new RetryCount(path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path));
+        }
+    }
+
+    /** The number of targets that have become due. */
+    record RetryCount(long retried) {}
+
+    /** Stops new calls of a reconciler, in the name of the caller. */
+    @Served(rpc = "PauseReconciler", method = "POST", path = "/v1/reconcilers/{name}/pause", role = ADMIN)
+    record PauseReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
+        @Override
+        public ReconcilerStatus run(Context call) {
+            call.tree().reconcilers().pause(name, call.permit().caller().name());
+            return call.tree().reconcilers().status(name);
+        }
+    }
+
+    /** Ends a pause, also that of a brake. */
+    @Served(rpc = "ResumeReconciler", method = "POST", path = "/v1/reconcilers/{name}/resume", role = ADMIN)
+    record ResumeReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
+        @Override
+        public ReconcilerStatus run(Context call) {
+            call.tree().reconcilers().resume(name);
+            return call.tree().reconcilers().status(name);
+        }
+    }
+
+    /** Deletes the records of a reconciler of which no instance is running. */
+    @Served(rpc = "ForgetReconciler", method = "DELETE", path = "/v1/reconcilers/{name}", role = ADMIN)
+    record ForgetReconciler(@Bind(REQUIRED) String name) implements Operation<Operation.NoContent> {
+        @Override
+        public NoContent run(Context call) {
+            call.tree().reconcilers().forget(name);
+            return new NoContent();
+        }
+    }
+}
