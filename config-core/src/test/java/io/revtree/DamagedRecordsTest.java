@@ -12,6 +12,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -49,8 +50,8 @@ class DamagedRecordsTest {
         return new TreeOpener(store, TreeSettings.standard()).load(null);
     }
 
-    private SideBranch side(String name) {
-        return new SideBranch(repository(), name, Voltha.getDefaultInstance());
+    private SideBranch<Tree> side(String name) {
+        return SideBranch.ofTree(repository(), name, Voltha.getDefaultInstance());
     }
 
     private CommitObject record(String name) {

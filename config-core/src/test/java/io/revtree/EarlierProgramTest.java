@@ -7,6 +7,7 @@ import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.io.IOException;
@@ -50,13 +51,13 @@ class EarlierProgramTest {
         return ConfigRoot.builder(store).formatVersion(version).create(Sample.base());
     }
 
-    private SideBranch side(String name) {
-        return new SideBranch(
+    private SideBranch<Tree> side(String name) {
+        return SideBranch.ofTree(
                 new TreeOpener(store, TreeSettings.standard()).load(null), name, Voltha.getDefaultInstance());
     }
 
     private void write(String name, int commits) {
-        SideBranch side = side(name);
+        SideBranch<Tree> side = side(name);
         for (int i = 0; i < commits; i++) {
             String id = "record" + records++;
             side.commit(tree -> tree.add(ADAPTERS, Sample.large(id, "1")));

@@ -43,7 +43,7 @@ class FormatVersionTest {
     }
 
     private void writeSideBranch() {
-        new SideBranch(repository(), "~records", Note.getDefaultInstance())
+        SideBranch.ofTree(repository(), "~records", Note.getDefaultInstance())
                 .commit(tree -> tree.update(ConfigPath.ROOT, Sample.note("record"), false));
     }
 

@@ -15,6 +15,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeCopier;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -61,13 +62,13 @@ class SideRefsTest {
         return new TreeOpener(in, TreeSettings.standard()).load(null);
     }
 
-    private static SideBranch side(KvStore in, String name) {
-        return new SideBranch(repository(in), name, Voltha.getDefaultInstance());
+    private static SideBranch<Tree> side(KvStore in, String name) {
+        return SideBranch.ofTree(repository(in), name, Voltha.getDefaultInstance());
     }
 
     /** Makes commits on a side branch, each of which adds a record with an object of its own. */
     private void write(String name, int commits) {
-        SideBranch side = side(store, name);
+        SideBranch<Tree> side = side(store, name);
         for (int i = 0; i < commits; i++) {
             String id = name.substring(1) + written++;
             side.commit(tree -> tree.add(ADAPTERS, Sample.large(id, "1")));

@@ -89,7 +89,7 @@ class UpgradeTest {
         CommandLineRun cli = new CommandLineRun(folder).init();
         inStore(
                 cli,
-                store -> new SideBranch(
+                store -> SideBranch.ofTree(
                                 new TreeOpener(store, TreeSettings.standard()).load(null),
                                 "~records",
                                 StringValue.of(""))

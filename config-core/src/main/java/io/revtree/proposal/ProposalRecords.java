@@ -16,7 +16,6 @@ import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
-import io.revtree.proposal.ProposalProtos.Records;
 import io.revtree.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,17 +119,17 @@ public final class ProposalRecords {
      */
     public Entry add(Entry proposal) {
         List<Entry> unused = list(); // dead drafts and landed proposals do not count
-        return entries.add(SystemCalls.random(), records -> {
-            checkRoom(records, proposal.getProposer());
+        return entries.add(SystemCalls.random(), (all, lastId) -> {
+            checkRoom(all, proposal.getProposer());
             Entry.Builder next = proposal.toBuilder().setTime(repository.now());
-            long id = records.getLastId() + 1;
+            long id = lastId + 1;
             if (proposal.getState() == Entry.State.DRAFT) {
                 while (isTaken(BRANCHES + id)) {
                     id++;
                 }
                 next.setBranch(BRANCHES + id).setOwnsBranch(true);
             }
-            return next.setId(id).build();
+            return next.setId(id);
         });
     }
 
@@ -139,10 +138,8 @@ public final class ProposalRecords {
                 || repository.tagNames().find(name) != null;
     }
 
-    private static void checkRoom(Records records, String proposer) {
-        List<Entry> open = records.getEntriesList().stream()
-                .filter(ProposalRecords::isUnfinished)
-                .toList();
+    private static void checkRoom(List<Entry> all, String proposer) {
+        List<Entry> open = all.stream().filter(ProposalRecords::isUnfinished).toList();
         if (open.stream().filter(each -> each.getProposer().equals(proposer)).count() >= OPEN_EACH_MAX) {
             throw new LimitExceededException(
                     "/", proposer + " has " + OPEN_EACH_MAX + " open proposals; land or reject some of them");

@@ -15,6 +15,7 @@ import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
@@ -226,7 +227,7 @@ class FairnessTest {
             for (int i = 0; i < commits.length; i++) {
                 Program program = new Program();
                 Repository repository = new TreeOpener(program.store, TreeSettings.standard()).load(null);
-                SideBranch side = new SideBranch(repository, "~records", Voltha.getDefaultInstance());
+                SideBranch<Tree> side = SideBranch.ofTree(repository, "~records", Voltha.getDefaultInstance());
                 program.threads.add(start(() -> {
                     while (!program.stopped) {
                         long began = scheduler.now();

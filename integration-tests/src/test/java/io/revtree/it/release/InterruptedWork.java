@@ -37,7 +37,7 @@ final class InterruptedWork {
         WriterQueueRef queue = WriterQueueRef.EMPTY.with(new WriterQueueRef.Writer(1, 100));
         assertThat(store.compareAndSetRef(WriterQueueRef.name("main"), null, queue.value()))
                 .isTrue();
-        new SideBranch(
+        SideBranch.ofTree(
                         new TreeOpener(store, TreeSettings.standard()).load(null),
                         "~unknown",
                         StringValue.getDefaultInstance())

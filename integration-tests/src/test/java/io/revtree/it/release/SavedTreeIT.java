@@ -12,6 +12,7 @@ import io.revtree.Verification;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.it.release.program.Rack;
 import io.revtree.it.release.program.Site;
 import io.revtree.store.BlobId;
@@ -102,7 +103,7 @@ class SavedTreeIT {
     void aSavedTreeCanBeUpgraded(Release release, TreeBackup engine) throws InvalidProtocolBufferException {
         try (KvStore store = engine.open(release)) {
             assertThat(ConfigRoot.upgrade(store)).isTrue();
-            SideBranch side = new SideBranch(
+            SideBranch<Tree> side = SideBranch.ofTree(
                     new TreeOpener(store, TreeSettings.standard()).load(null), "~records", Rack.getDefaultInstance());
             side.commit(tree -> tree.update(
                     ConfigPath.ROOT, Rack.newBuilder().setId("record").build(), false));

@@ -1,6 +1,7 @@
 package io.revtree.internal.commit.branch;
 
 import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.tree.node.Container;
@@ -16,9 +17,10 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One container below the root of a side branch, as a sorted map from texts to records. Only reads are thread-safe. */
+/** One keyed container below the root of a side branch, as a sorted map of records with edits in memory. Only reads are thread-safe. */
 public final class SideTable<M extends Message> {
 
+    private final Tree tree;
     private final ChildField field;
     private final Class<M> type;
     private final Node empty;
@@ -27,6 +29,7 @@ public final class SideTable<M extends Message> {
     private Container rows;
 
     public SideTable(Tree tree, int fieldNumber, Class<M> type) {
+        this.tree = tree;
         this.field = Objects.requireNonNull(tree.root().type().child(fieldNumber));
         this.type = type;
         this.empty = tree.context().unset(field.type());
@@ -46,8 +49,28 @@ public final class SideTable<M extends Message> {
         return row(rows.get(key(key)));
     }
 
-    /** Sets a record, whose key field must have the given key; null removes it. */
-    public void put(String key, @Nullable M row) {
+    /** Returns the record that has the key of another one; null if there is none. */
+    public @Nullable M find(M like) {
+        return row(rows.get(keyOf(like)));
+    }
+
+    public SideTable<M> put(M row) {
+        ConfigPath path = ConfigPath.ROOT.field(field.name()).with(field.key().format(keyOf(row)));
+        rows = writeTo(tree).put(path, row, false).root().containerOrEmpty(field);
+        return this;
+    }
+
+    /** Removes a record that the table has. */
+    public SideTable<M> remove(M row) {
+        rows = rows.remove(keyOf(row), null);
+        return this;
+    }
+
+    /**
+     * Sets a record of any size; null removes it. Its key field must have the given key. Its bytes are stored as they are, so its type
+     * must have no map.
+     */
+    public void putUnchecked(String key, @Nullable M row) {
         Key at = key(key);
         Node old = rows.get(at);
         if (row == null) {
@@ -100,8 +123,12 @@ public final class SideTable<M extends Message> {
         return rows != stored;
     }
 
-    public Node writeTo(Node root) {
-        return isEdited() ? root.with(field, rows) : root;
+    public Tree writeTo(Tree other) {
+        return isEdited() ? other.withRoot(other.root().with(field, rows)) : other;
+    }
+
+    private Key keyOf(M row) {
+        return field.key().keyOf(row.toByteArray(), field.name());
     }
 
     private Stream<M> rows(Stream<MapEntry<Node>> entries) {

@@ -10,6 +10,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
@@ -43,17 +44,16 @@ public final class HistoryIndex implements CommitFollower {
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Repository repository;
+    private final SideBranch<Tree> branch;
     private final SpanSizes sizes;
     private final RecentChanges recent;
     private final AtomicBoolean updating = new AtomicBoolean();
 
     private volatile @Nullable Thread background;
 
-    /** Made on first use, because loading its schema would slow down every command. */
-    private @Nullable SideBranch branch;
-
     public HistoryIndex(Repository repository, SpanSizes sizes) {
         this.repository = repository;
+        this.branch = SideBranch.ofTree(repository, SideRefs.HISTORY, IndexProtos.Index.getDefaultInstance());
         this.sizes = sizes;
         this.recent = new RecentChanges(repository.context().reader());
         var unused = repository.onClose(this::awaitBackground);
@@ -104,7 +104,7 @@ public final class HistoryIndex implements CommitFollower {
 
     private IndexTree readOrEmpty() {
         try {
-            return new IndexTree(isPossible() ? branch().read() : null);
+            return new IndexTree(isPossible() ? branch.read() : null);
         } catch (ConfigException e) {
             LOG.debug("The index of history cannot be read", e);
             return new IndexTree(null);
@@ -165,13 +165,13 @@ public final class HistoryIndex implements CommitFollower {
             }
             List<String> dead = dead(index.keys().iterator());
             if (!dead.isEmpty()) {
-                branch().commit(tree -> IndexTree.without(tree, dead));
+                branch.commit(tree -> IndexTree.without(tree, dead));
             }
         });
     }
 
     private IndexUpdate update(IndexTree index, long budget) {
-        return new IndexUpdate(repository, branch(), index, sizes, recent, budget);
+        return new IndexUpdate(repository, branch, index, sizes, recent, budget);
     }
 
     /** Returns the keys of the spans whose newest commit is not in the store. */
@@ -207,12 +207,12 @@ public final class HistoryIndex implements CommitFollower {
     private void workOrDelete(Consumer<IndexTree> work) {
         IndexTree index = null;
         try {
-            index = new IndexTree(branch().read());
+            index = new IndexTree(branch.read());
             work.accept(index);
         } catch (CorruptObjectException damage) {
             // If others have written the index meanwhile, a collection may have deleted the older state.
             if (index == null || index.isSameAs(readOrEmpty())) {
-                branch().delete();
+                branch.delete();
             }
             throw damage;
         }
@@ -220,12 +220,5 @@ public final class HistoryIndex implements CommitFollower {
 
     private boolean isPossible() {
         return repository.reloadFormatVersion() > StoreMeta.VERSION_FIRST;
-    }
-
-    private synchronized SideBranch branch() {
-        if (branch == null) {
-            branch = new SideBranch(repository, SideRefs.HISTORY, IndexProtos.Index.getDefaultInstance());
-        }
-        return branch;
     }
 }

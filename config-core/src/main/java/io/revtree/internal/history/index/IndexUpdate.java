@@ -6,6 +6,7 @@ import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class IndexUpdate {
     private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
 
     private final Repository repository;
-    private final SideBranch branch;
+    private final SideBranch<Tree> branch;
     private final SpanSizes sizes;
     private final RecentChanges recent;
     private final Map<SpanName, Span> unwritten = new HashMap<>();
@@ -43,7 +44,7 @@ final class IndexUpdate {
     /** @param budget the number of smallest spans that may be made; an interrupt spends it */
     IndexUpdate(
             Repository repository,
-            SideBranch branch,
+            SideBranch<Tree> branch,
             IndexTree index,
             SpanSizes sizes,
             RecentChanges recent,

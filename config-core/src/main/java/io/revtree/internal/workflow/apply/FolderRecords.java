@@ -17,7 +17,6 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import java.time.Duration;
@@ -74,7 +73,7 @@ final class FolderRecords {
 
     private final Repository repository;
     private final String name;
-    private final SideBranch side;
+    private final SideBranch<Records> side;
 
     /** The beginning of the names of the tags. */
     private final String tags;
@@ -82,7 +81,12 @@ final class FolderRecords {
     FolderRecords(Repository repository, String name) {
         this.repository = repository;
         this.name = name;
-        this.side = new SideBranch(repository, SideRefs.FOLDER + name, Records.getDefaultInstance());
+        this.side = new SideBranch<>(
+                repository,
+                SideRefs.FOLDER + name,
+                Records.getDefaultInstance(),
+                tree -> (Records) tree.read(ConfigPath.ROOT, -1),
+                (records, tree) -> tree.put(ConfigPath.ROOT, records, false));
         this.tags = SideRefs.FOLDER + name + "/";
     }
 
@@ -117,18 +121,11 @@ final class FolderRecords {
 
     /** Reads the newest records. */
     Records read() {
-        if (repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST) {
-            return Records.getDefaultInstance();
-        }
-        try {
-            return records(side.read());
-        } catch (CorruptObjectException e) {
-            return records(side.read()); // that state was replaced and collected meanwhile
-        }
+        return orEmpty(repository.reloadFormatVersion() == StoreMeta.VERSION_FIRST ? null : side.read());
     }
 
-    private static Records records(@Nullable Tree tree) {
-        return tree == null ? Records.getDefaultInstance() : (Records) tree.read(ConfigPath.ROOT, -1);
+    private static Records orEmpty(@Nullable Records records) {
+        return records == null ? Records.getDefaultInstance() : records;
     }
 
     /** Returns the applications whose commits are in the store, newest first. */
@@ -181,17 +178,18 @@ final class FolderRecords {
             Predicate<Records> isCurrent) {
         String id = HexFormat.of().formatHex(SystemCalls.random(2).array());
         application.setId(id).setSentOn(sentOn == null ? ByteString.EMPTY : bytes(sentOn.id()));
-        Records written = records(side.commit(tree -> {
-            Records records = records(tree);
+        Records written = side.commit(records -> {
             if (has(records, id) || !isCurrent.test(records)) {
-                return tree;
+                return records;
             }
             long number = records.getApplicationsList().stream()
                     .mapToLong(Application::getNumber)
                     .max()
                     .orElse(0);
-            return with(tree, marked(records, rolledBack).addApplications(application.setNumber(number + 1)));
-        }));
+            return marked(records, rolledBack)
+                    .addApplications(application.setNumber(number + 1))
+                    .build();
+        });
         if (!has(written, id)) {
             return false;
         }
@@ -206,8 +204,8 @@ final class FolderRecords {
 
     /** Notes that a commit of the folder was rolled back. */
     void markRolledBack(BlobId commit) {
-        Tree unused =
-                side.commitIfExists(tree -> with(tree, marked(records(tree), Set.of(bytes(commit)))), () -> false);
+        Records unused = side.commitIfExists(
+                records -> marked(records, Set.of(bytes(commit))).build());
     }
 
     private static Records.Builder marked(Records records, Set<ByteString> rolledBack) {
@@ -225,10 +223,6 @@ final class FolderRecords {
     private static boolean has(Records records, String id) {
         return records.getApplicationsList().stream()
                 .anyMatch(each -> each.getId().equals(id));
-    }
-
-    private static Tree with(Tree tree, Records.Builder records) {
-        return tree.put(ConfigPath.ROOT, records.build(), false);
     }
 
     /** Decides the open records, and drops the records and tags that no branch needs. It writes nothing if there are none. */
@@ -269,11 +263,11 @@ final class FolderRecords {
         boolean dropsExport = records.hasMovedExport() && (export == null || !export.isMoved);
 
         // Dropped records may have values that have become secrets, so the history of the side branch goes with them.
-        Records settled = records(side.commitIfExists(
-                tree -> {
-                    Records.Builder next = settled(records(tree), landed, dropped, decided);
+        Records settled = orEmpty(side.commitIfExists(
+                now -> {
+                    Records.Builder next = settled(now, landed, dropped, decided);
                     boolean isStale = dropsExport && next.getMovedExport().equals(records.getMovedExport());
-                    return with(tree, isStale ? next.clearMovedExport().clearMovedFrom() : next);
+                    return (isStale ? next.clearMovedExport().clearMovedFrom() : next).build();
                 },
                 () -> !dropped.isEmpty() || !decided.isEmpty() || dropsExport));
         held.stream()
@@ -367,20 +361,21 @@ final class FolderRecords {
     }
 
     void keepExport(CommitObject commit, Coverage coverage) {
-        Tree unused = side.commit(tree -> with(
-                tree,
-                records(tree).toBuilder()
-                        .clearExportPatterns()
-                        .addAllExportPatterns(coverage.encoded())
-                        .clearMovedFrom()));
+        Records unused = side.commit(records -> records.toBuilder()
+                .clearExportPatterns()
+                .addAllExportPatterns(coverage.encoded())
+                .clearMovedFrom()
+                .build());
         repository.refs().hold(tags + EXPORT, commit);
     }
 
     /** Keeps an export as a content with a later anchor, and releases its present one. */
     void moveExport(Export export, CommitObject anchor, Content content) {
-        Tree unused = side.commitIfExists(
-                tree -> with(
-                        tree, records(tree).toBuilder().setMovedFrom(export.id).setMovedExport(content)),
+        Records unused = side.commitIfExists(
+                records -> records.toBuilder()
+                        .setMovedFrom(export.id)
+                        .setMovedExport(content)
+                        .build(),
                 () -> true);
         repository.refs().hold(tags + EXPORT, anchor);
     }
@@ -397,8 +392,7 @@ final class FolderRecords {
         Records.Builder rest = Records.newBuilder().addAllReceipts(records.getReceiptsList());
         boolean existed = rest.getReceiptsCount() == 0
                 ? side.delete()
-                : side.commitIfExists(tree -> with(tree, rest), () -> true) != null
-                        && records.getApplicationsCount() > 0;
+                : side.commitIfExists(old -> rest.build(), () -> true) != null && records.getApplicationsCount() > 0;
         listed.forEach(tag -> deleteTag(tag, null));
         return existed || !listed.isEmpty();
     }

@@ -1,18 +1,16 @@
 package io.revtree.internal.workflow.deadline;
 
 import com.google.protobuf.ByteString;
-import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.LimitExceededException;
 import io.revtree.deadline.DeadlineProtos.Entries;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class DeadlineRecords {
     private static final int OPEN_MAX = 1_000;
     private static final int ENDED_MAX = 100;
-    private static final int READS_MAX = 5;
     private static final String TAGS = TagRef.PREFIX + SideRefs.DEADLINE_TAGS;
 
     /** The records, and a value of the ref that is not newer than they are. */
@@ -42,11 +39,17 @@ final class DeadlineRecords {
     private record Known(byte[] value, List<Entry> entries) {}
 
     private final Repository repository;
-    private volatile @Nullable SideBranch side;
+    private final SideBranch<SideTable<Entry>> side;
     private volatile @Nullable Known known;
 
     DeadlineRecords(Repository repository) {
         this.repository = repository;
+        this.side = new SideBranch<>(
+                repository,
+                SideRefs.DEADLINES,
+                Entries.getDefaultInstance(),
+                tree -> new SideTable<>(tree, Entries.ENTRIES_FIELD_NUMBER, Entry.class),
+                SideTable::writeTo);
     }
 
     static ByteString bytes(BlobId id) {
@@ -86,25 +89,16 @@ final class DeadlineRecords {
 
     /** Reads all records, by the sequences of their commits. While they are unchanged, this returns the same list for one call of the store. */
     List<Entry> read() {
-        for (int reads = 1; ; reads++) {
-            byte[] value = repository.store().readRef(HeadRef.PREFIX + SideRefs.DEADLINES);
-            Known before = known;
-            if (value == null) {
-                return List.of();
-            } else if (before != null && Arrays.equals(before.value, value)) {
-                return before.entries;
-            }
-            try {
-                Tree tree = side().read();
-                List<Entry> entries = tree == null ? List.of() : entries(tree);
-                known = new Known(value, entries);
-                return entries;
-            } catch (CorruptObjectException e) {
-                if (reads == READS_MAX) { // until then, the state may have been old and collected
-                    throw e;
-                }
-            }
+        byte[] value = repository.store().readRef(HeadRef.PREFIX + SideRefs.DEADLINES);
+        Known before = known;
+        if (value == null) {
+            return List.of();
+        } else if (before != null && Arrays.equals(before.value, value)) {
+            return before.entries;
         }
+        List<Entry> entries = side.read(table -> table == null ? List.of() : entries(table));
+        known = new Known(value, entries);
+        return entries;
     }
 
     /** Returns the merged commits by the commits that have brought them. */
@@ -116,13 +110,13 @@ final class DeadlineRecords {
 
     /** Writes the record of a commit that is about to go out, in place of that of its previous attempt. */
     void put(Entry entry) {
-        Tree unused = side().commit(tree -> {
-            if (!tree.exists(path(entry))
-                    && entries(tree).stream().filter(each -> !hasEnded(each)).count() >= OPEN_MAX) {
+        var unused = side.commit(table -> {
+            if (table.find(entry) == null
+                    && table.all().filter(each -> !hasEnded(each)).count() >= OPEN_MAX) {
                 throw new LimitExceededException(
                         "/", OPEN_MAX + " commits wait for a confirmation; confirm some of them, or take them back");
             }
-            return tree.put(path(entry), entry, false);
+            return table.put(entry);
         });
     }
 
@@ -134,36 +128,30 @@ final class DeadlineRecords {
      */
     @Nullable
     Entry change(Entry entry, UnaryOperator<Entry> change) {
-        Tree after = side().commitIfExists(tree -> changed(tree, entry, change), () -> false);
+        SideTable<Entry> after = side.commitIfExists(table -> {
+            Entry old = find(table, entry);
+            if (old == null) {
+                return table;
+            }
+            Entry next = change.apply(old);
+            return hasEnded(next) && !hasEnded(old) ? end(table, next) : table.put(next);
+        });
         return after == null ? null : find(after, entry);
     }
 
     /** Removes the record of an attempt that can no longer land, unless it is that of a later attempt by now. */
     void lapse(Entry entry) {
-        Tree unused = side().commitIfExists(
-                        tree -> {
-                            Entry old = find(tree, entry);
-                            return old == null || hasEnded(old) ? tree : tree.remove(path(old));
-                        },
-                        () -> false);
-    }
-
-    private static Tree changed(Tree tree, Entry entry, UnaryOperator<Entry> change) {
-        Entry old = find(tree, entry);
-        if (old == null) {
-            return tree;
-        }
-        Entry next = change.apply(old);
-
-        return hasEnded(next) && !hasEnded(old) ? ended(tree, next) : tree.put(path(next), next, false);
+        var unused = side.commitIfExists(table -> {
+            Entry old = find(table, entry);
+            return old == null || hasEnded(old) ? table : table.remove(old);
+        });
     }
 
     /** Numbers a record that has ended, and removes the oldest ones that nothing needs. */
-    private static Tree ended(Tree tree, Entry entry) {
-        long number = entries(tree).stream().mapToLong(Entry::getEnded).max().orElse(0) + 1;
-        Tree next = tree.put(
-                path(entry), entry.toBuilder().setEnded(number).clearProblem().build(), false);
-        List<Entry> all = entries(next);
+    private static SideTable<Entry> end(SideTable<Entry> table, Entry entry) {
+        long number = table.all().mapToLong(Entry::getEnded).max().orElse(0) + 1;
+        table.put(entry.toBuilder().setEnded(number).clearProblem().build());
+        List<Entry> all = entries(table);
         Set<String> needed = tagPrefixes(all);
         Set<String> waitingBranches = new HashSet<>();
         for (Entry each : all) {
@@ -173,23 +161,22 @@ final class DeadlineRecords {
             // A rollback can bring back values of an earlier commit, whose confirmation then waits for them.
             boolean uncovers = each.getState() == Entry.State.TAKEN_BACK && waitingBranches.contains(each.getBranch());
             if (each.getEnded() <= number - ENDED_MAX && !uncovers && !needed.contains(tagPrefix(each))) {
-                next = next.remove(path(each));
+                table.remove(each);
             }
         }
-        return next;
+        return table;
     }
 
     /** Removes the texts of reconcilers and hooks, which may quote a value that has become a secret. */
     void forgetErrors() {
         if (read().stream().anyMatch(entry -> !entry.getError().isEmpty())) {
-            UnaryOperator<Tree> forget = tree -> {
-                Tree next = tree;
-                for (Entry entry : entries(tree)) {
-                    next = next.put(path(entry), entry.toBuilder().clearError().build(), false);
-                }
-                return next;
+            UnaryOperator<SideTable<Entry>> forget = table -> {
+                table.all()
+                        .forEach(entry ->
+                                table.put(entry.toBuilder().clearError().build()));
+                return table;
             };
-            Tree unused = side().commitIfExists(forget, () -> true);
+            var unused = side.commitIfExists(forget, () -> true);
         }
     }
 
@@ -234,29 +221,12 @@ final class DeadlineRecords {
         return SideRefs.DEADLINE_TAGS + entry.getTransaction() + "." + entry.getAttempt();
     }
 
-    private static @Nullable Entry find(Tree tree, Entry entry) {
-        Entry found = tree.exists(path(entry)) ? (Entry) tree.read(path(entry), 0) : null;
+    private static @Nullable Entry find(SideTable<Entry> table, Entry entry) {
+        Entry found = table.find(entry);
         return found != null && found.getAttempt() == entry.getAttempt() ? found : null;
     }
 
-    private static List<Entry> entries(Tree tree) {
-        return tree.list(ConfigPath.ROOT.field("entries"), 0).stream()
-                .map(Entry.class::cast)
-                .sorted(Comparator.comparingLong(Entry::getSequence))
-                .toList();
-    }
-
-    private static ConfigPath path(Entry entry) {
-        return ConfigPath.ROOT.field("entries").key(entry.getTransaction());
-    }
-
-    /** Returns the side branch, whose schema is only compiled in a process that needs it. */
-    private SideBranch side() {
-        SideBranch opened = side;
-        if (opened == null) {
-            opened = new SideBranch(repository, SideRefs.DEADLINES, Entries.getDefaultInstance());
-            side = opened;
-        }
-        return opened;
+    private static List<Entry> entries(SideTable<Entry> table) {
+        return table.all().sorted(Comparator.comparingLong(Entry::getSequence)).toList();
     }
 }

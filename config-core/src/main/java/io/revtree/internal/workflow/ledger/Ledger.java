@@ -55,7 +55,7 @@ public final class Ledger {
     private final String name;
     private final String pattern;
     private final String branchName;
-    private final SideBranch side;
+    private final SideBranch<Records> side;
 
     /** The states that were used last, which are those of the cursor and the head; kept for their digests. */
     private final Map<BlobId, CommitState> recent = Collections.synchronizedMap(new LinkedHashMap<>(8, 0.75f, true) {
@@ -85,8 +85,13 @@ public final class Ledger {
         this.side = sideBranch(repository, name);
     }
 
-    static SideBranch sideBranch(Repository repository, String name) {
-        return new SideBranch(repository, SideRefs.RECONCILER + name, Header.getDefaultInstance());
+    static SideBranch<Records> sideBranch(Repository repository, String name) {
+        return new SideBranch<>(
+                repository,
+                SideRefs.RECONCILER + name,
+                Header.getDefaultInstance(),
+                Records::new,
+                (records, tree) -> records.toTree());
     }
 
     static LeaseRef lease(Repository repository, String name) {
@@ -130,8 +135,8 @@ public final class Ledger {
      * copy: they do not tell what the devices have.
      */
     public void register() {
-        Tree stored = side.read();
-        long number = stored == null ? 0 : new Records(stored).header().getLease();
+        Records stored = side.read();
+        long number = stored == null ? 0 : stored.header().getLease();
         if (lease().read() == null) {
             if (stored != null) {
                 commit(records -> {
@@ -230,9 +235,8 @@ public final class Ledger {
         repository.checkOpen();
         BranchHead fresh = refresh();
         AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
-        Tree committed = side.commitIfExists(
-                tree -> {
-                    Records records = new Records(tree);
+        Records committed = side.commitIfExists(
+                records -> {
                     checkIsOwn(records);
                     if (savesCursor) {
                         records.saveCursor();
@@ -240,14 +244,13 @@ public final class Ledger {
                     HeadComparison comparison = compare(records, fresh);
                     edits.accept(new LedgerEdit(this, records, comparison));
                     last.set(comparison);
-                    return records.toTree();
+                    return records;
                 },
                 () -> Objects.requireNonNull(last.get()).resealer().hasSealed());
         if (committed == null) {
             throw forgotten();
         }
-        return new Agenda(
-                new Records(committed), Objects.requireNonNull(last.get()).head());
+        return new Agenda(committed, Objects.requireNonNull(last.get()).head());
     }
 
     /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
@@ -259,16 +262,15 @@ public final class Ledger {
                 || !refresh().commit().id().equals(head)) {
             return false;
         }
-        Tree stored = side.read();
-        return stored != null && stored.id().equals(agenda.records().storedId());
+        Records stored = side.read();
+        return stored != null && stored.storedId().equals(agenda.records().storedId());
     }
 
     /** Edits the records without a look at the branch, which may be gone. */
     void commit(Consumer<Records> edits) {
-        Tree unused = side.commit(tree -> {
-            Records records = new Records(tree);
+        Records unused = side.commit(records -> {
             edits.accept(records);
-            return records.toTree();
+            return records;
         });
     }
 

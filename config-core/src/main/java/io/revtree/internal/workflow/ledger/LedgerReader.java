@@ -5,7 +5,6 @@ import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
@@ -17,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** The reader of one reconciler's records for operators. It keeps its last report, since a page asks again and again. Thread-safe. */
 final class LedgerReader {
 
-    /** A collection can delete the state that is being read. */
-    private static final int READS_MAX = 5;
-
     /** The holder of the lease, if it is alive, and when one last changed the lease. */
     record Holder(@Nullable String instance, @Nullable Instant lastSeen) {}
 
@@ -30,7 +26,7 @@ final class LedgerReader {
     private final String name;
     private final BiFunction<String, String, Ledger> ledgers;
     private final Supplier<RuntimeException> unknown;
-    private final SideBranch side;
+    private final SideBranch<Records> side;
     private final LeaseRef lease;
 
     private volatile @Nullable Ledger ledger;
@@ -55,7 +51,7 @@ final class LedgerReader {
         this.lease = Ledger.lease(repository, name);
     }
 
-    SideBranch side() {
+    SideBranch<Records> side() {
         return side;
     }
 
@@ -65,30 +61,26 @@ final class LedgerReader {
 
     /** Returns the ledger for the pattern and the branch that are recorded now. */
     Ledger ledger() {
-        return ledger(read());
+        return ledger(registered(side.read()));
     }
 
     /** Answers a question from the newest records and the newest head. */
     <T> T ask(BiFunction<LedgerReport, Holder, T> question) {
-        for (int reads = 1; ; reads++) {
+        return side.read(stored -> {
             try {
-                Records records = read();
+                Records records = registered(stored);
                 LeaseRef.Sighting seen = lease.read();
                 Holder holder =
                         seen == null ? new Holder(null, null) : new Holder(lease.livingHolder(seen), seen.lastChange());
                 return question.apply(report(records, seen == null), holder);
             } catch (CorruptObjectException e) {
                 known = null;
-                if (reads == READS_MAX) {
-                    throw e;
-                }
+                throw e;
             }
-        }
+        });
     }
 
-    private Records read() {
-        Tree tree = side.read();
-        Records records = tree == null ? null : new Records(tree);
+    private Records registered(@Nullable Records records) {
         if (records == null || !records.isRegistered()) {
             throw unknown.get();
         }

@@ -105,7 +105,7 @@ final class Records {
         }
         Header next = header.build();
         Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
-        return tree.withRoot(readers.writeTo(pending.writeTo(results.writeTo(root))));
+        return readers.writeTo(pending.writeTo(results.writeTo(tree.withRoot(root))));
     }
 
     // Keys
@@ -190,9 +190,9 @@ final class Records {
             dropped.forEach(read -> editReader(read, key, edit));
             result.clearDropped().addAllDropped(dropped);
         } else {
-            dropped.forEach(read -> readers.put(read + BEFORE_TARGET + key, null));
+            dropped.forEach(read -> readers.putUnchecked(read + BEFORE_TARGET + key, null));
         }
-        results.put(
+        results.putUnchecked(
                 key,
                 result == null
                         ? null
@@ -203,13 +203,13 @@ final class Records {
 
     /** Replaces a result by one with the same reads. */
     void replaceResult(Result.Builder result) {
-        results.put(result.getKey(), result.build());
+        results.putUnchecked(result.getKey(), result.build());
     }
 
     private void editReader(String read, String target, UnaryOperator<Reader.Builder> edit) {
         String key = read + BEFORE_TARGET + target;
         Reader old = readers.get(key);
-        readers.put(
+        readers.putUnchecked(
                 key,
                 edit.apply(old == null ? Reader.newBuilder().setKey(key) : old.toBuilder())
                         .build());
@@ -258,7 +258,7 @@ final class Records {
                                 .clearRefusedBefore()
                                 .clearTakeBack()));
         readers.all()
-                .forEach(row -> readers.put(
+                .forEach(row -> readers.putUnchecked(
                         row.getKey(),
                         row.toBuilder()
                                 .clearFrom()
@@ -307,7 +307,7 @@ final class Records {
         header.setFailures(header.getFailures() + difference(old, row, Pending::getCountsAsFailure));
         header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
         header.setUrgent(header.getUrgent() + difference(old, row, Records::isUrgent));
-        pending.put(key, row);
+        pending.putUnchecked(key, row);
     }
 
     /** Returns whether no brake holds a target. Its removal by any other commit than the one that rolls back is held as ever. */

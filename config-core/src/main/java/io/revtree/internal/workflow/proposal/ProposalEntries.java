@@ -1,8 +1,8 @@
 package io.revtree.internal.workflow.proposal;
 
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
@@ -10,7 +10,8 @@ import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Records;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,130 +21,103 @@ public final class ProposalEntries {
     /** The number of ended proposals that are remembered. */
     static final int ENDED_MAX = 200;
 
-    private static final int READS_MAX = 5;
-    private static final ConfigPath ENTRIES = ConfigPath.ROOT.field("entries");
+    /** One state of the side branch. */
+    private record Stored(long lastId, SideTable<Entry> entries) {
+        static Stored of(Tree tree) {
+            long lastId = ((Records) tree.root().message()).getLastId();
+            return new Stored(lastId, new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
+        }
 
-    private final Repository repository;
-    private volatile @Nullable SideBranch side;
+        Tree writeTo(Tree tree) {
+            Records header = Records.newBuilder().setLastId(lastId).build();
+            return entries.writeTo(tree.update(ConfigPath.ROOT, header, false));
+        }
+
+        Optional<Entry> withToken(long token) {
+            return entries.all().filter(each -> each.getToken() == token).findFirst();
+        }
+
+        /** Returns the present version of an entry; null if it is gone, even if another one has its number. */
+        @Nullable
+        Entry find(Entry entry) {
+            Entry found = entries.find(entry);
+            return found != null && found.getToken() == entry.getToken() ? found : null;
+        }
+    }
+
+    private final SideBranch<Stored> side;
 
     public ProposalEntries(Repository repository) {
-        this.repository = repository;
+        this.side = new SideBranch<>(
+                repository, SideRefs.PROPOSALS, Records.getDefaultInstance(), Stored::of, Stored::writeTo);
     }
 
     /** Reads all entries, by rising number. */
     public List<Entry> all() {
-        return read(tree -> tree == null ? List.of() : all(tree));
+        return side.read(
+                state -> state == null ? List.of() : state.entries.all().toList());
     }
 
     public @Nullable Entry find(long id) {
-        return this.<@Nullable Entry>read(tree -> find(tree, id));
-    }
-
-    private <R extends @Nullable Object> R read(Function<@Nullable Tree, R> reading) {
-        for (int reads = 1; ; reads++) {
-            try {
-                return reading.apply(side().read());
-            } catch (CorruptObjectException e) {
-                if (reads == READS_MAX) { // until then, the state may have been old and collected
-                    throw e;
-                }
-            }
-        }
+        Entry like = Entry.newBuilder().setId(id).build();
+        return side.<@Nullable Entry>read(state -> state == null ? null : state.entries.find(like));
     }
 
     /**
      * Writes an entry with the next number, unless there is one with its token.
      *
-     * @param next gets the records, and returns the entry with a number above their last one
+     * @param next gets all entries and the last number, and returns the entry with a higher number
      */
-    public Entry add(long token, Function<Records, Entry> next) {
-        Tree after = side().commit(tree -> {
-            Records records = (Records) tree.read(ConfigPath.ROOT, -1);
-            if (records.getEntriesList().stream().anyMatch(each -> each.getToken() == token)) {
-                return tree;
+    public Entry add(long token, BiFunction<List<Entry>, Long, Entry.Builder> next) {
+        Stored after = side.commit(state -> {
+            if (state.withToken(token).isPresent()) {
+                return state;
             }
-            Entry entry = next.apply(records).toBuilder().setToken(token).build();
-            return withLastId(tree, entry.getId()).put(path(entry.getId()), entry, false);
+            Entry entry = next.apply(state.entries.all().toList(), state.lastId)
+                    .setToken(token)
+                    .build();
+            return new Stored(entry.getId(), state.entries.put(entry));
         });
-        return all(after).stream()
-                .filter(each -> each.getToken() == token)
-                .findFirst()
-                .orElseThrow();
+        return after.withToken(token).orElseThrow();
     }
 
     /** Changes an entry in one transaction; returns null if it is gone. */
     public @Nullable Entry change(Entry entry, UnaryOperator<Entry> change) {
-        Tree after = side().commitIfExists(
-                        tree -> {
-                            Entry old = find(tree, entry);
-                            return old == null ? tree : put(tree, change.apply(old));
-                        },
-                        () -> false);
-        return find(after, entry);
+        Stored after = side.commitIfExists(state -> {
+            Entry old = state.find(entry);
+            return old == null ? state : new Stored(state.lastId, put(state.entries, change.apply(old)));
+        });
+        return after == null ? null : after.find(entry);
     }
 
     /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
     public void remove(Entry entry) {
-        Tree unused = side().commitIfExists(
-                        tree -> {
-                            Entry old = find(tree, entry);
-                            if (old == null) {
-                                return tree;
-                            }
-                            boolean givesBack = old.getState() == Entry.State.DRAFT
-                                    && ((Records) tree.read(ConfigPath.ROOT, 0)).getLastId() == old.getId();
-                            return (givesBack ? withLastId(tree, old.getId() - 1) : tree).remove(path(old.getId()));
-                        },
-                        () -> false);
+        Stored unused = side.commitIfExists(state -> {
+            Entry old = state.find(entry);
+            if (old == null) {
+                return state;
+            }
+            boolean givesBack = old.getState() == Entry.State.DRAFT && state.lastId == old.getId();
+            return new Stored(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
+        });
     }
 
     /** Writes an entry. One that has just ended for good loses its logins, and displaces the oldest ended one. */
-    private static Tree put(Tree tree, Entry entry) {
+    private static SideTable<Entry> put(SideTable<Entry> table, Entry entry) {
         boolean hasEnded = entry.getState() == Entry.State.LANDED || entry.getState() == Entry.State.REJECTED;
         if (!hasEnded || entry.getLandingsCount() > 0 || entry.getEnded() != 0) {
-            return tree.put(path(entry.getId()), entry, false);
+            return table.put(entry);
         }
-        List<Entry> all = all(tree);
+        List<Entry> all = table.all().toList();
         long number = all.stream().mapToLong(Entry::getEnded).max().orElse(0) + 1;
         Entry.Builder ended = entry.toBuilder().setEnded(number);
         ended.getApprovalsBuilderList().forEach(Approval.Builder::clearLogin);
-        Tree next = tree.put(path(entry.getId()), ended.build(), false);
+        table.put(ended.build());
         for (Entry each : all) {
             if (each.getEnded() != 0 && each.getEnded() <= number - ENDED_MAX && !each.getOwnsBranch()) {
-                next = next.remove(path(each.getId()));
+                table.remove(each);
             }
         }
-        return next;
-    }
-
-    private static Tree withLastId(Tree tree, long id) {
-        return tree.update(ConfigPath.ROOT, Records.newBuilder().setLastId(id).build(), false);
-    }
-
-    private static @Nullable Entry find(@Nullable Tree tree, Entry entry) {
-        Entry found = find(tree, entry.getId());
-        return found != null && found.getToken() == entry.getToken() ? found : null;
-    }
-
-    private static @Nullable Entry find(@Nullable Tree tree, long id) {
-        return tree != null && id > 0 && tree.exists(path(id)) ? (Entry) tree.read(path(id), 0) : null;
-    }
-
-    private static List<Entry> all(Tree tree) {
-        return tree.list(ENTRIES, 0).stream().map(Entry.class::cast).toList();
-    }
-
-    private static ConfigPath path(long id) {
-        return ENTRIES.key(Long.toString(id));
-    }
-
-    /** Returns the side branch, whose schema is only compiled in a process that needs it. */
-    private SideBranch side() {
-        SideBranch opened = side;
-        if (opened == null) {
-            opened = new SideBranch(repository, SideRefs.PROPOSALS, Records.getDefaultInstance());
-            side = opened;
-        }
-        return opened;
+        return table;
     }
 }

@@ -49,12 +49,12 @@ class SideBranchTest {
     }
 
     /** Opens the side branch as another process would. */
-    private static SideBranch open(KvStore store) {
+    private static SideBranch<Tree> open(KvStore store) {
         return open(new TreeOpener(store, TreeSettings.standard()).load(null));
     }
 
-    private static SideBranch open(Repository repository) {
-        return new SideBranch(repository, NAME, Voltha.getDefaultInstance());
+    private static SideBranch<Tree> open(Repository repository) {
+        return SideBranch.ofTree(repository, NAME, Voltha.getDefaultInstance());
     }
 
     private static UnaryOperator<Tree> add(String id) {
@@ -97,7 +97,7 @@ class SideBranchTest {
     void aColdReadTakesThreeCallsAndTheNextOneTakesOne() {
         open(store).commit(add("a"));
         FaultyStore counted = FaultyStore.over(store, 1);
-        SideBranch side = open(counted);
+        SideBranch<Tree> side = open(counted);
         long opening = counted.calls();
 
         assertThat(side.read()).isNotNull();
@@ -115,7 +115,7 @@ class SideBranchTest {
 
     @Test
     void historyBeginsAgainWithANewBirthAndWithoutACut() {
-        SideBranch side = open(store);
+        SideBranch<Tree> side = open(store);
         side.commit(add("first"));
         users.collectGarbage();
         HeadRef before = head();
@@ -135,7 +135,7 @@ class SideBranchTest {
 
     @Test
     void aBranchThatIsDeletedDuringACommitIsCreatedAgain() {
-        SideBranch side = open(store);
+        SideBranch<Tree> side = open(store);
         side.commit(add("old"));
 
         side.commit(after(
@@ -151,7 +151,7 @@ class SideBranchTest {
 
     @Test
     void aCommitGoesOntoABranchThatWasCreatedAgainMeanwhile() {
-        SideBranch side = open(store);
+        SideBranch<Tree> side = open(store);
         side.commit(add("old"));
 
         side.commit(after(
@@ -196,7 +196,7 @@ class SideBranchTest {
     @Test
     void lostAnswersLeaveEachChangeOnce() {
         FaultyStore faulty = FaultyStore.over(store, 7);
-        SideBranch side = open(faulty);
+        SideBranch<Tree> side = open(faulty);
         faulty.chance(Call.PUBLISH, Fault.LOST_ANSWER, 0.5).fail(Call.PUBLISH, 1, Fault.LOST_ANSWER);
 
         for (int i = 0; i < 3 * SideBranch.COMMITS_MAX; i++) {
@@ -223,7 +223,7 @@ class SideBranchTest {
         byte[] meta = Objects.requireNonNull(store.readRef(StoreMeta.REF));
         byte[] first = StoreMeta.withFormatVersion(meta, 1);
         store.compareAndSetRef(StoreMeta.REF, meta, first);
-        SideBranch side = open(store);
+        SideBranch<Tree> side = open(store);
 
         assertThatThrownBy(side::read).hasMessageContaining("revtree upgrade");
         assertThatThrownBy(() -> side.commit(add("a")))
